@@ -90,7 +90,7 @@ export const LIMITS = {
 
   /** Child processes. They are stopped at their limit. */
   programs: {
-    /** The copy simulates one hour, and its time passes while the command sleeps. */
+    /** A deploy asks the registry about each image, which can take long. */
     planned: { bytes: 64 * MIB, ms: HOUR_MS },
     /** A command that has passed its plan. A stop leaves its work half done, so the limit is very high. */
     confirmed: { bytes: 1024 * MIB, ms: DAY_MS },
@@ -104,8 +104,6 @@ export const LIMITS = {
     /** `ssh -G`, `stty` and `mkfifo`. */
     tool: { bytes: MIB, ms: 5 * SECOND_MS },
   },
-  /** The bodies of all requests of a planned command. The copy keeps them for its replays. */
-  plannedRequestBytes: 64 * MIB,
   /** The end of the output of a command, which is the only part that is kept. */
   keptOutputBytes: 256 * KIB,
   /** The end of a failed task's log. More lines are read than shown, because blank ones are dropped. */

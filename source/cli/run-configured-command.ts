@@ -1,9 +1,10 @@
 import { assertNever } from '../basics/assert-never.ts'
-import { EXIT_INPUT, EXIT_OK, EXIT_USAGE } from '../basics/exit-codes.ts'
+import { EXIT_INPUT, EXIT_OK, EXIT_USAGE, PLAN_EXIT_CODES } from '../basics/exit-codes.ts'
 import { describeSource } from '../connections/find-source.ts'
 import type { GivenOptions, Options } from '../dashboard/options.ts'
 import { DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
+import { findPlannableWords } from '../operations/commands/plannable-command.ts'
 import { explainUnusableTerminal } from '../process/capabilities.ts'
 import { exitOnSignals } from '../process/exit-process.ts'
 import { failCommand, printMessage } from '../process/messages.ts'
@@ -58,6 +59,8 @@ async function runSwarmCommand(
 ): Promise<number> {
   if (command.kind === 'check-network' && command.image !== null && options.isReadOnly)
     return failCommand('--traffic creates services, which read-only mode refuses: check without --traffic', EXIT_USAGE)
+  const plannable = command.kind === 'plan' ? findPlannableWords(command.words) : null
+  if (typeof plannable === 'string') return failCommand(plannable, PLAN_EXIT_CODES.failed, options.isAscii)
   const source = await openSource(options.source)
   if (typeof source === 'number') return source
   const context = { options, source, removeSignalHandlers }

@@ -10,7 +10,7 @@ import {
   onSimulationReported,
 } from './features/connection/simulation.ts'
 import { onLoginEnded } from './features/connection/ssh-login.ts'
-import { cancelUnwantedPlan, onCommandPlanned, onCommandStillRuns } from './features/deploy/plan-command.ts'
+import { cancelUnwantedPlan, onCommandPlanned } from './features/deploy/plan-command.ts'
 import { onSpecEdited } from './features/edit/edit-commands.ts'
 import { onEditAnswered, onReferencesLookedUp } from './features/edit/propose-edit.ts'
 import { isPastEvent, onPastTicked, setPastClock, updateLiveState } from './features/history/live-events.ts'
@@ -166,8 +166,6 @@ function handleEvent(state: State, event: AppEvent): Step {
       return onPlanReceived(storeDrainPlan(state, event.requestId, event.plan), event.requestId, event.plan)
     case 'plan-failed':
       return onPlanFailed(storeDrainPlan(state, event.requestId, null), event.requestId, event.text)
-    case 'command-still-runs':
-      return onCommandStillRuns(state, event.requestId)
     case 'image-looked-up':
       return onImageLookedUp(state, event.requestId, event.lookup)
     case 'command-planned':

@@ -41,7 +41,7 @@ export async function openOutputPipe(): Promise<OutputPipe> {
   return { descriptor: writing, stream, destroy }
 }
 
-/** Node's own pipes are sockets, which a script cannot open as /dev/stderr. */
+/** Node's own pipes are sockets, which a credential helper or a wrapper of docker cannot open as /dev/stderr. */
 async function openPipe(): Promise<{ readonly reading: number; readonly writing: number }> {
   const directory = mkdtempSync(join(tmpdir(), 'swarmtop-'))
   const path = join(directory, 'output')

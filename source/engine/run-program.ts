@@ -17,8 +17,6 @@ export type ProgramEnd = {
   readonly output: string
   /** The limit at which the program was stopped. */
   readonly exceededLimit: 'output' | 'time' | null
-  /** True if a process that the program has started still runs, and holds the output open. */
-  readonly hasLeftProcess: boolean
 }
 
 type ProgramOptions = {
@@ -35,7 +33,7 @@ type ProgramOptions = {
   readonly stopSignal?: AbortSignal
 }
 
-/** Runs a docker CLI or a script of the user, without a terminal. */
+/** Runs the docker CLI or a credential helper, without a terminal. */
 export async function runProgram(words: readonly string[], options: ProgramOptions): Promise<ProgramEnd> {
   const { limit, signal, stopSignal } = options
   const pipe = await openOutputPipe()
@@ -54,7 +52,7 @@ export async function runProgram(words: readonly string[], options: ProgramOptio
     const exitCode = await superviseGroup(child, stopped, signal !== undefined)
     await waitForOutputEnd(closed.signal, signal)
     const exceededLimit = overLimit.signal.reason ?? null
-    return { exitCode, output: output.toString(), exceededLimit, hasLeftProcess: !closed.signal.aborted }
+    return { exitCode, output: output.toString(), exceededLimit }
   } finally {
     clearInterval(timer)
     // The relay discards the output of processes that may continue.

@@ -3,7 +3,7 @@ import { RUNS_COMMAND } from './commands/follow-services.ts'
 import type { OperationDefinition } from './definition.ts'
 
 /**
- * Runs any command of the user. `name`: the program, and for docker its subcommand. The arguments can contain secrets,
+ * Runs a docker command of the user. `name`: the program with its subcommand. The arguments can contain secrets,
  * so the operation does not have them. `services`: the names of those in the plan.
  */
 export type RunCommand = { readonly kind: 'run-command'; readonly name: string; readonly services: readonly string[] }

@@ -93,7 +93,7 @@ export async function openCopyInWorker(
   await sendReading(worker, reading)
   worker.postMessage({ kind: 'open-copy', objects } satisfies PlanWorkerMessage)
   return {
-    answer: (request, pausedMs) => ask({ kind: 'answer', request, pausedMs }) as Promise<CopyAnswer | null>,
+    answer: request => ask({ kind: 'answer', request }) as Promise<CopyAnswer | null>,
     finish: end => ask({ kind: 'finish', end, whatIf }) as Promise<CommandPlan>,
   }
 }

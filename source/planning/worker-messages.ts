@@ -33,7 +33,7 @@ export type PlanWorkerMessage =
   | { readonly kind: 'what-if'; readonly request: WhatIfRequest }
   /** The calls of a `CommandCopy`. */
   | { readonly kind: 'open-copy'; readonly objects: Omit<InitialSwarm, 'reading'> }
-  | { readonly kind: 'answer'; readonly request: CopyRequest; readonly pausedMs: number }
+  | { readonly kind: 'answer'; readonly request: CopyRequest }
   | { readonly kind: 'finish'; readonly end: CommandEnd; readonly whatIf: WhatIfOptions | undefined }
 
 export type PlanWorkerAnswer = { readonly plan: Plan }
@@ -73,7 +73,7 @@ export function createPlanMessageHandler(
         copy = openCommandCopy({ ...message.objects, reading: { ...header, ...lists } })
         return
       case 'answer':
-        return answer(copy?.answer(message.request, message.pausedMs) ?? null)
+        return answer(copy?.answer(message.request) ?? null)
       case 'finish':
         return answer(copy?.finish(message.end, message.whatIf) ?? null)
       default:

@@ -23,7 +23,7 @@ const run = (script: string, limit = {}, stopSignal?: AbortSignal) =>
 
 test('both streams arrive in order, also through /dev/stderr', async () => {
   const ended = await run('echo 1; echo 2 >&2; echo 3 >/dev/stderr; echo 4 >/dev/stdout; exit 7')
-  assert.deepEqual(ended, { exitCode: 7, output: '1\n2\n3\n4\n', exceededLimit: null, hasLeftProcess: false })
+  assert.deepEqual(ended, { exitCode: 7, output: '1\n2\n3\n4\n', exceededLimit: null })
 })
 
 test('a program may print as much as its limit, and no more', async () => {
@@ -32,8 +32,8 @@ test('a program may print as much as its limit, and no more', async () => {
 })
 
 test('a program that ignores SIGTERM is stopped at its limit, with its children', async () => {
-  const { exitCode, exceededLimit, output, hasLeftProcess } = await run("trap '' TERM; sleep 600 & yes")
-  assert.deepEqual([exitCode, exceededLimit, hasLeftProcess], [137, 'output', false])
+  const { exitCode, exceededLimit, output } = await run("trap '' TERM; sleep 600 & yes")
+  assert.deepEqual([exitCode, exceededLimit], [137, 'output'])
   assert.match(output.slice(0, 8), /^…\ny\ny/)
   assert.ok(output.length <= KEPT_BYTES + 1)
 })
@@ -42,16 +42,16 @@ test('a program is stopped at its time limit', async () => {
   assert.equal((await run('sleep 600', { ms: 1 })).exceededLimit, 'time')
 })
 
-test('a program that is stopped is not reported as a process left behind', async () => {
+test('a program that is stopped has the exit code of SIGTERM', async () => {
   const ended = await run('sleep 600', {}, AbortSignal.abort())
-  assert.deepEqual(ended, { exitCode: 143, output: '', exceededLimit: null, hasLeftProcess: false })
+  assert.deepEqual(ended, { exitCode: 143, output: '', exceededLimit: null })
 })
 
-test('a process in a group of its own is reported, and not waited for', async t => {
+test('a process in a group of its own is not waited for', async t => {
   const script = "require('child_process').spawn('sleep', ['600'], { detached: true, stdio: 'inherit' })"
-  const { output, hasLeftProcess } = await run(`'${process.execPath}' -e "console.log(${script}.pid); process.exit()"`)
+  const { output, exitCode } = await run(`'${process.execPath}' -e "console.log(${script}.pid); process.exit()"`)
   t.after(() => process.kill(Number(output)))
-  assert.equal(hasLeftProcess, true)
+  assert.equal(exitCode, 0)
 })
 
 /** Holds the timers, and runs a program to its end. Its output arrives only after `deliver`. */
@@ -81,7 +81,7 @@ test('output that arrives two seconds after the end of its program is kept', asy
   const { ended, deliver } = await runWithLateOutput(t, new AbortController().signal)
   t.mock.timers.tick(2000)
   deliver()
-  assert.deepEqual(await ended, { exitCode: 0, output: 'late\n', exceededLimit: null, hasLeftProcess: false })
+  assert.deepEqual(await ended, { exitCode: 0, output: 'late\n', exceededLimit: null })
 })
 
 test('the signal ends the wait for late output', async t => {

@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { test } from 'node:test'
 import { readDeployedServices } from '../../source/planning/sandbox/read-deploys.ts'
-import { createSandbox } from '../../source/planning/sandbox/sandbox.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 
 const STACK = `x-common: &common { restart: always }
@@ -29,7 +27,7 @@ const DB = {
 
 for (const [name, words, content, expected] of [
   ['a file', 'stack deploy -c stack.yml shop', STACK, [DB]],
-  ['other spellings', '-D stack up shop --resolve-image never --compose-file=gone.yml,stack.yml', STACK, [DB]],
+  ['other spellings', 'stack up shop --resolve-image never --compose-file=gone.yml,stack.yml', STACK, [DB]],
   [
     'UTF-16 with CRLF',
     'stack deploy -dcstack.yml shop',
@@ -43,26 +41,18 @@ for (const [name, words, content, expected] of [
     [{ ...DB, relativePaths: ['./logs'], emptyVariables: [], interpolatedNames: ['FINE'] }],
   ],
   ['CR', 'stack deploy -c stack.yml shop', STACK.replaceAll('\n', '\r'), [DB]],
-  ['standard input', 'stack deploy -c - shop < stack.yml', STACK, []],
+  ['standard input', 'stack deploy -c - shop', STACK, []],
   ['a broken file', 'stack deploy -c stack.yml shop', 'services: [', []],
   ['another command', 'stack config -c stack.yml', STACK, []],
 ]) {
-  test(`the deploys of a script, with its folder and its variables: ${name}`, async t => {
+  test(`the services of a deploy: ${name}`, async t => {
     const folder = temporaryFolder(t)
-    mkdirSync(join(folder, 'my stacks'))
-    writeFileSync(join(folder, 'my stacks/stack.yml'), content)
+    writeFileSync(join(folder, 'stack.yml'), content)
     writeFileSync(
-      join(folder, 'my stacks/prod.yml'),
+      join(folder, 'prod.yml'),
       'services: { db: { volumes: [/c:/conf, a:/a], environment: [URL=a, PASSWORD=b] } }',
     )
-    writeFileSync(join(folder, 'docker'), '#!/bin/sh\n', { mode: 0o700 })
-    const sandbox = createSandbox(['sh'], { PATH: `${folder}:${process.env.PATH}` })
-    t.after(sandbox.remove)
-    execFileSync('sh', ['-c', `cd 'my stacks' && TOKEN=hunter2 EMPTY= docker ${words}`], {
-      cwd: folder,
-      env: sandbox.environment,
-    })
-    assert.deepEqual(await readDeployedServices(sandbox.listDeployCalls()), expected)
-    assert.doesNotMatch(readFileSync(join(dirname(sandbox.socketPath), 'deploys'), 'utf8'), /hunter2/)
+    const command = words.split(' ').map(word => word.replace(/(?:stack|prod)\.yml/, file => join(folder, file)))
+    assert.deepEqual(await readDeployedServices(command, { TOKEN: 'hunter2', EMPTY: '' }), expected)
   })
 }

@@ -73,6 +73,7 @@ export const MANUAL_PAGES = {
   security: 'read-only access, masking, secrets',
   reference: 'names, JSON fields, file formats and limits',
   figures: 'speed, memory and file sizes',
+  changelog: 'what to do when you upgrade',
   development: 'tests, packages and releases',
 } as const
 export type ManualPage = keyof typeof MANUAL_PAGES
@@ -108,8 +109,8 @@ export const COMMANDS = {
   plan: {
     forms: [
       {
-        usage: '[--json|--markdown] -- COMMAND...',
-        help: 'run a docker command or a script on a simulated copy of the swarm, and print what it would change; the other commands of a script are not simulated: they really run',
+        usage: '[--json|--markdown] -- docker ...',
+        help: 'run a docker command on a simulated copy of the swarm, and print what it would change',
       },
     ],
     summary: 'show what a docker command would change',
@@ -120,7 +121,7 @@ export const COMMANDS = {
         [PLAN_EXIT_CODES.harmful, 'a change is harmful'],
         [PLAN_EXIT_CODES.changes, 'something changes'],
         [EXIT_NO_READING, 'no data'],
-        [PLAN_EXIT_CODES.failed, 'the command failed'],
+        [PLAN_EXIT_CODES.failed, 'the command failed, or was refused'],
       ],
     },
     example: 'swarmtop plan -- docker stack deploy --prune -c stack.yml shop',

@@ -25,7 +25,6 @@ const RULES: { readonly [Kind in Effect['kind']]: Rule<Effect & { readonly kind:
   'leave-copy': 'leave',
   quit: 'quit',
   'change-context': ({ requestId }) => ({ kind: 'context-refused', requestId, text: NO_CONTEXT_IN_COPY }),
-  // A command may be any script.
   'plan-command': ({ requestId }) => ({
     kind: 'command-planned',
     requestId,

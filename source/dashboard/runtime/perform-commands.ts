@@ -1,7 +1,6 @@
-import { basename } from 'node:path'
 import type { Duplex } from 'node:stream'
 import { formatMemory } from '../../basics/amounts.ts'
-import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import type { Engines } from '../../connections/engines.ts'
@@ -17,13 +16,7 @@ import { type UserCommand, wordsOf } from '../../operations/commands/user-comman
 import { type PlannedCommand, type PlanOptions, planCommand } from '../../planning/sandbox/plan-command.ts'
 import { openCopyInWorker, type StartPlanWorker } from '../../planning/worker-calls.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
-import {
-  DAEMON_ERROR,
-  explainOtherContent,
-  findLastError,
-  listMessages,
-  OTHER_CONTENT,
-} from '../../swarm/masking/docker-output.ts'
+import { explainOtherContent, findLastError, OTHER_CONTENT } from '../../swarm/masking/docker-output.ts'
 import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import type { WatchedReading } from '../../swarm/snapshot/sighting.ts'
@@ -32,7 +25,6 @@ import type { Effect } from '../state/effect.ts'
 export type CommandContext = {
   readonly engines: Engines
   readonly environment: NodeJS.ProcessEnv
-  readonly clock: Clock
   readonly startPlanWorker: StartPlanWorker
 }
 
@@ -44,7 +36,7 @@ type CommandEffect = Pick<WatchedReading, 'sharedPaths' | 'sightings'> & {
 /** Plans a command in a worker thread of its own, so that no frame waits for the copy. `signal` ends both. */
 export async function planUserCommand(
   effect: CommandEffect,
-  context: CommandContext & Pick<PlanOptions, 'onSlow'>,
+  context: CommandContext,
   signal: AbortSignal,
 ): Promise<CommandPlanResult> {
   const worker = context.startPlanWorker()
@@ -62,7 +54,7 @@ export async function planUserCommand(
 /** Reads the swarm again, on a connection of its own: the dashboard's readings may lack the latest tasks. */
 export async function readAndPlan(
   { host, command, sharedPaths = [], sightings }: CommandEffect,
-  { engines, ...options }: Omit<CommandContext, 'startPlanWorker'> & Pick<PlanOptions, 'onSlow'>,
+  { engines, environment }: Omit<CommandContext, 'startPlanWorker'>,
   openCopy: PlanOptions['openCopy'],
   signal: AbortSignal,
 ): Promise<PlannedCommand> {
@@ -74,7 +66,7 @@ export async function readAndPlan(
     if (!read.ok) return { ok: false, reason: 'no-reading', text: explainEngineProblem(read.problem) }
     const words = wordsOf(command)
     const reading: WatchedReading = { ...read.value, sharedPaths, sightings }
-    return await planCommand({ ...options, words, engine, reading, openCopy, signal })
+    return await planCommand({ words, environment, engine, reading, openCopy, signal })
   } finally {
     engine.close()
   }
@@ -132,18 +124,13 @@ const STOP_REASONS = {
   time: `stopped after ${formatShortDuration(LIMITS.programs.confirmed.ms)}; check what it has changed`,
 } as const
 
-/**
- * The last error of the docker CLI. The text goes into the journal and into recordings, so other output of a script is
- * left out: it can contain any secret.
- */
+/** The last error of the docker CLI, masked for the journal and for recordings. */
 function findError(command: UserCommand, ended: ProgramEnd, environment: NodeJS.ProcessEnv): string {
-  const isDocker = basename(wordsOf(command)[0] ?? '') === 'docker'
   const mask = createOutputMasker(wordsOf(command), { variables: [], secrets: listSecretValues(environment) })
-  const output = mask(ended.output)
-  const error = isDocker ? findLastError(output) : listMessages(output).findLast(line => line.includes(DAEMON_ERROR))
+  const error = findLastError(mask(ended.output))
   // No plan predicts this refusal for a secret.
-  const [, kind, name] = (error?.includes(OTHER_CONTENT) && FAILED_UPDATE.exec(error)) || []
-  return kind && name ? explainOtherContent(kind, name) : (error ?? '')
+  const [, kind, name] = (error.includes(OTHER_CONTENT) && FAILED_UPDATE.exec(error)) || []
+  return kind && name ? explainOtherContent(kind, name) : error
 }
 
 const FAILED_UPDATE = /failed to update (secret|config) (\S+): /

@@ -84,7 +84,7 @@ export function createPerform(
   let nodes: Promise<NodePerformer> | null = null
   let contextChanges = 0
   let commandsOnLogin = 0
-  const commandContext = { engines, environment, clock, startPlanWorker }
+  const commandContext = { engines, environment, startPlanWorker }
   const registryContext = { engines, readLogin, clock }
 
   return async (effect, dispatchAlways) => {
@@ -282,9 +282,8 @@ export function createPerform(
     commandPlan = new AbortController()
     const { signal } = commandPlan
     const { planUserCommand } = await import('./perform-commands.ts')
-    const onSlow = () => dispatch({ kind: 'command-still-runs', requestId: effect.requestId })
     const sightings = workers.readingOf(effect.host)?.sightings
-    const result = await planUserCommand({ ...effect, sightings }, { ...commandContext, onSlow }, signal)
+    const result = await planUserCommand({ ...effect, sightings }, commandContext, signal)
     if (!signal.aborted) dispatch({ kind: 'command-planned', requestId: effect.requestId, result })
   }
 

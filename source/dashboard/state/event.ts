@@ -100,7 +100,6 @@ export type AppEvent = { readonly now: number } & (
   /** The plan of the simulated operations. A request that was replaced by a later one gets no answer. */
   | { readonly kind: 'plan-received'; readonly requestId: number; readonly plan: Plan }
   | { readonly kind: 'plan-failed'; readonly requestId: number; readonly text: string }
-  | { readonly kind: 'command-still-runs'; readonly requestId: number }
   | { readonly kind: 'command-planned'; readonly requestId: number; readonly result: CommandPlanResult }
   | { readonly kind: 'image-looked-up'; readonly requestId: number; readonly lookup: ImageLookup }
   | { readonly kind: 'simulation-reported'; readonly requestId: number; readonly simulation: ApiSimulation }

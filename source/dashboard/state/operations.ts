@@ -180,8 +180,6 @@ export type CommandRequest = {
   readonly changedNames: readonly string[]
   /** `null` while the command runs on the copy. */
   readonly result: CommandPlanResult | null
-  /** The command has run on the copy for several seconds. */
-  readonly isSlow: boolean
 }
 
 export type RunningSequence = {

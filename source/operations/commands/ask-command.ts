@@ -27,7 +27,7 @@ export const SWITCH_KEYS: Readonly<Record<DeploySwitch, string>> = {
 }
 
 /** The plan of a command as a question. `result`: null while the command runs on the copy. */
-export function askAboutCommand(command: UserCommand, result: CommandPlanResult | null, isSlow = false): Question {
+export function askAboutCommand(command: UserCommand, result: CommandPlanResult | null): Question {
   const plan = result?.kind === 'plan' ? result.plan : null
   const action = toOperation(command, plan)
   const question: Question = {
@@ -41,10 +41,8 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
       switches: DEPLOY_SWITCHES.map(name => ({ name, key: SWITCH_KEYS[name], isOn: command.switches.includes(name) })),
     }),
   }
-  if (result === null) {
-    const text = isSlow ? 'The command still runs on the copy… Esc stops it' : 'Planning on a copy of the swarm…'
-    return { ...question, consequences: [info(text)], obstacle: 'The plan is not ready' }
-  }
+  if (result === null)
+    return { ...question, consequences: [info('Planning on a copy of the swarm…')], obstacle: 'The plan is not ready' }
   if (result.kind === 'failed')
     return { ...question, ...listConsequences([danger('command', SWARM, result.text)]), obstacle: NO_PLAN }
   // The dashboard measures the memory instead.

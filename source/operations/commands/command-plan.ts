@@ -15,20 +15,14 @@ export type CommandPlan = {
   readonly command: string
   /** `null` if the command was stopped: at a limit, or while it waited for something that never happens on the copy. */
   readonly exitCode: number | null
-  /** The limit at which the command was stopped. `requests`: the size of all its requests to the copy. */
-  readonly exceededLimit: 'output' | 'time' | 'requests' | null
-  /** True if a process of the command has outlived it. Only those that hold its output open are noticed. */
-  readonly hasLeftProcess: boolean
+  /** The limit at which the command was stopped. */
+  readonly exceededLimit: 'output' | 'time' | null
   /** Standard output and standard error, in the order of writing. */
   readonly output: string
   /** The number of requests that the copy received. */
   readonly requestCount: number
-  /** Requests that only a real engine can answer: `POST /build`. */
+  /** Requests that only a real engine can answer: `POST /volumes/create`. */
   readonly unansweredRequests: readonly string[]
-  /** Calls that could have reached the real swarm or changed a registry, and were not run: `sudo`, `docker --host`. */
-  readonly refusedCalls: readonly string[]
-  /** The refused calls that could have changed a registry: `docker manifest push`. */
-  readonly registryCalls: readonly string[]
   /** The objects that the command sends, and the services whose tasks it affects. */
   readonly objects: readonly PlannedObject[]
   readonly quorum: { readonly before: Tolerance; readonly after: Tolerance }
@@ -70,8 +64,8 @@ export const MAX_SIMULATED_MS = HOUR_MS
 export type PlannedObject = {
   readonly kind: PlannedKind
   readonly name: string
-  /** `temporary`: created and removed again. `refused`: the swarm refuses to create the object. */
-  readonly change: 'created' | 'changed' | 'removed' | 'unchanged' | 'temporary' | 'refused'
+  /** `refused`: the swarm refuses to create the object. */
+  readonly change: 'created' | 'changed' | 'removed' | 'unchanged' | 'refused'
   readonly fields: readonly PlannedField[]
   /** For a service: the fields as people read them. `toPlanJson` leaves them out. */
   readonly outline?: readonly PlannedField[]
@@ -154,9 +148,9 @@ export const toPlanJson = ({
 })
 
 export function judgePlan(plan: CommandPlan): PlanResult {
-  const { exitCode, exceededLimit, requestCount, unansweredRequests, refusedCalls, objects, isSettled } = plan
+  const { exitCode, exceededLimit, requestCount, unansweredRequests, objects, isSettled } = plan
   const hasFailed = (exitCode ?? 0) !== 0 || exceededLimit !== null
-  if (hasFailed || requestCount === 0 || unansweredRequests.length + refusedCalls.length > 0) return 'failed'
+  if (hasFailed || requestCount === 0 || unansweredRequests.length > 0) return 'failed'
   if (!isSettled || exitCode === null || objects.some(hasError)) return 'harmful'
   if (plan.whatIf?.cases.some(({ hasNewHarm }) => hasNewHarm)) return 'harmful'
   return objects.some(isAffected) ? 'changes' : 'unchanged'

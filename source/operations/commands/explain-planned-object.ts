@@ -31,7 +31,6 @@ export const formatObjectName = ({ kind, name }: PlannedObject): string =>
 
 const SIGNS = {
   created: '+',
-  temporary: '+',
   changed: '~',
   unchanged: '~',
   refused: '~',
@@ -60,8 +59,6 @@ function explainChange({
         ...listValues('mount').map(mount => line(`mount ${shortenText(mount, 2 * MAX_VALUE_LENGTH)}`)),
       ]
     }
-    case 'temporary':
-      return [line('created and removed again')]
     case 'removed':
       return [line('removed', formatStopped(tasks?.slots ?? []))]
     default: {

@@ -1,14 +1,13 @@
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
-import { splitTypedWords } from '../../basics/typed-words.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import { PLANNABLE_OBJECTS } from './plannable-command.ts'
 
 /**
- * A user's command for the journal and for recordings. A docker command keeps its names, its flags, and the values that
- * a recorded spec has too. `null` for other commands, whose arguments can be anything.
+ * A docker command for the journal and for recordings. It keeps its names, its flags, and the values that a recorded
+ * spec has too. `null` if it has options before its verb.
  */
-export function formatJournalCommand(typed: readonly string[]): string | null {
-  const [program = '', object = '', verb = '', ...rest] = unwrapShell(typed)
-  if (!/(?:^|\/)docker$/.test(program) || !OBJECTS.includes(object) || !/^[a-z-]+$/.test(verb)) return null
+export function formatJournalCommand([, object = '', verb = '', ...rest]: readonly string[]): string | null {
+  if (!PLANNABLE_OBJECTS.includes(object) || !/^[a-z-]+$/.test(verb)) return null
   const words: ShellWord[] = ['docker', object, verb]
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const [, name, joined] = /^(--[a-z][a-z\d-]*|-[a-z])(?:=(.*))?$/s.exec(word) ?? []
@@ -26,14 +25,7 @@ export function formatJournalCommand(typed: readonly string[]): string | null {
   return formatShellCommand(words)
 }
 
-const OBJECTS = ['service', 'stack', 'node', 'network', 'secret', 'config', 'swarm']
 const HIDDEN: ShellWord = { maskedAfter: '' }
-
-/** A shell also gets commands whose only syntax is quotes. */
-function unwrapShell(words: readonly string[]): readonly string[] {
-  const [program, option, script = ''] = words
-  return program === 'sh' && option === '-c' && !/[$`;&|<>()#\\\n]/.test(script) ? splitTypedWords(script) : words
-}
 
 /** Recordings drop all arguments of a command with a short flag. */
 const LONG_FLAGS: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 import { formatMemory } from '../../basics/amounts.ts'
 import { formatRoughDuration, formatShortDuration } from '../../basics/durations.ts'
 import { LIMITS } from '../../basics/limits.ts'
-import { formatList, formatNames } from '../../basics/name-lists.ts'
+import { formatNames } from '../../basics/name-lists.ts'
 import { shortenText } from '../../basics/text.ts'
 import { DAEMON_ERROR, findLastError, isIgnoredKeyNotice, listMessages } from '../../swarm/masking/docker-output.ts'
 import { rankColour } from '../consequences/consequence.ts'
@@ -51,7 +51,7 @@ export function listTrouble(plan: CommandPlan): readonly PlanTrouble[] {
     ...select(isFatalRefusal),
     ...(judgePlan(plan) === 'failed' ? explainCause(plan) : []),
     ...select(problem => problem.severity === 'error' && !isFatalRefusal(problem)),
-    ...listDoubts(plan),
+    ...listDoubts(plan).map(toError),
     ...select(({ severity, kind }) => severity === 'warning' && kind === 'data'),
     ...select(({ severity, kind }) => severity === 'warning' && kind !== 'data'),
     ...explainAdvice(plan),
@@ -98,19 +98,15 @@ export const isHarmlessAdvice = ({ kind }: PlanAdvice): boolean => kind === 'ign
 
 const MAX_PROBLEMS_ELSEWHERE = 5
 
-/** The reasons to doubt a plan whose command has not failed, and a process that has outlived it. */
-export const listDoubts = (plan: CommandPlan): readonly PlanTrouble[] => [
-  ...(judgePlan(plan) === 'failed' ? [] : explainStop(plan)).map(toError),
-  ...(plan.hasLeftProcess ? [LEFT_PROCESS] : []),
-]
+/** The reasons to doubt a plan whose command has not failed. */
+export const listDoubts = (plan: CommandPlan): readonly string[] =>
+  judgePlan(plan) === 'failed' ? [] : explainStop(plan)
 
 /** The lines of the output that the plan does not replace. */
-export function listUnplannedOutput({ output, advice, objects, command, exitCode }: CommandPlan): readonly string[] {
+export function listUnplannedOutput({ output, advice, objects, exitCode }: CommandPlan): readonly string[] {
   const hasKeys = advice.some(({ kind }) => kind === 'ignored-key')
   // The docker CLI prints the names of the objects that it changes. The trouble has its error.
-  const repeated = new Set(
-    command.startsWith('docker ') ? [...objects.map(({ name }) => name), exitCode ? findLastError(output) : ''] : [],
-  )
+  const repeated = new Set([...objects.map(({ name }) => name), exitCode ? findLastError(output) : ''])
   return listMessages(output)
     .filter(line => !repeated.has(line) && !(hasKeys && isIgnoredKeyNotice(line)))
     .map(line => shortenText(line, MAX_TEXT_LENGTH))
@@ -120,7 +116,7 @@ const toError = (text: string): PlanTrouble => ({ weight: 'danger', names: [], t
 
 const isFatalRefusal = ({ kind, severity }: PlannedProblem): boolean => kind === 'refused' && severity === 'error'
 
-/** Empty if the command has ended with a refusal of the swarm. A script may also ignore one, and fail later. */
+/** Empty if the command has ended with a refusal of the swarm. */
 function explainCause(plan: CommandPlan): readonly PlanTrouble[] {
   const error = findLastError(plan.output)
   if (explainGuards(plan).length > 0 || (plan.exitCode ?? 0) === 0) return explainIncompletePlan(plan).map(toError)
@@ -138,50 +134,23 @@ function explainStop({ isSettled, durationMs, exitCode }: CommandPlan): readonly
   return [`Stopped after ${time}: the swarm has not settled${waits}`]
 }
 
-const WAITS_IN_VAIN =
-  'Stopped: the command waits for something that does not happen on the copy. Its later steps are not planned'
-
-const LEFT_PROCESS: PlanTrouble = {
-  weight: 'warning',
-  names: [],
-  text: 'A process that the command started still runs, without the guards of the plan: end it yourself',
-}
+const WAITS_IN_VAIN = 'Stopped: the command waits for something that does not happen on the copy'
 
 /** The reasons why a plan does not show all that the command would do. Each is a sentence. Empty if it does. */
 export function explainIncompletePlan(plan: CommandPlan): readonly string[] {
   const reasons = explainGuards(plan)
   if (reasons.length > 0) return reasons
   if ((plan.exitCode ?? 0) !== 0) return [`The command failed with exit code ${plan.exitCode}: see its output`]
-  return plan.requestCount > 0
-    ? []
-    : ['The copy received no request, so nothing was planned: the command must reach Docker through DOCKER_HOST']
+  return plan.requestCount > 0 ? [] : ['The command sent no request to the copy, so nothing was planned']
 }
 
-function explainGuards({
-  exceededLimit,
-  unansweredRequests,
-  refusedCalls,
-  registryCalls,
-}: CommandPlan): readonly string[] {
-  const swarmCalls = refusedCalls.filter(call => !registryCalls.includes(call))
-  return [
-    ...(exceededLimit === null ? [] : [LIMIT_TEXTS[exceededLimit]]),
-    ...(registryCalls.length === 0
-      ? []
-      : [
-          `Refused to run ${formatList(registryCalls)}, which could change a registry: leave such commands out of the plan`,
-        ]),
-    ...(swarmCalls.length === 0
-      ? []
-      : [`Refused to run ${formatList(swarmCalls)}, which could reach the real swarm: call plain docker instead`]),
-    ...(unansweredRequests.length === 0
-      ? []
-      : [`The copy can't answer ${unansweredRequests.join(', ')}: leave such commands out of the plan`]),
-  ]
+function explainGuards({ exceededLimit, unansweredRequests }: CommandPlan): readonly string[] {
+  if (exceededLimit !== null) return [LIMIT_TEXTS[exceededLimit]]
+  if (unansweredRequests.length === 0) return []
+  return [`The copy can't answer ${unansweredRequests.join(', ')}: run this command without a plan`]
 }
 
 const LIMIT_TEXTS: Readonly<Record<NonNullable<CommandPlan['exceededLimit']>, string>> = {
-  output: `The command printed more than ${formatMemory(LIMITS.programs.planned.bytes)} and was stopped: make it print less`,
-  time: `The command ran for ${formatShortDuration(LIMITS.programs.planned.ms)} and was stopped: leave its slow steps out of the plan`,
-  requests: `The command sent more than ${formatMemory(LIMITS.plannedRequestBytes)} to the copy and was stopped: check it for an endless loop`,
+  output: `The command printed more than ${formatMemory(LIMITS.programs.planned.bytes)} and was stopped: add --quiet`,
+  time: `The command ran for ${formatShortDuration(LIMITS.programs.planned.ms)} and was stopped: check its input and its registry`,
 }

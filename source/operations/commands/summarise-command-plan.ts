@@ -4,7 +4,7 @@ import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { type Consequence, info, toDurationLine } from '../consequences/consequence.ts'
 import { formatTolerance } from '../consequences/tolerance.ts'
 import { isConfirmedByNodes } from '../risks/inventory-risks.ts'
-import { createClauseRisk, danger, type Risk, SWARM, warning } from '../risks/risk.ts'
+import { createClauseRisk, danger, type Risk, SWARM } from '../risks/risk.ts'
 import { impliesKind } from '../risks/risk-kinds.ts'
 import { type CommandPlan, isAffected, judgePlan, type PlannedObject, type PlannedProblem } from './command-plan.ts'
 import { explainCommandDuration, formatPlanResult } from './explain-command-plan.ts'
@@ -45,9 +45,7 @@ export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
         ...problem.risk,
       })),
     ),
-    ...listDoubts(plan).map(({ weight, text }) =>
-      weight === 'danger' ? danger('command', SWARM, text) : warning('unsettled', SWARM, text),
-    ),
+    ...listDoubts(plan).map(text => danger('command', SWARM, text)),
     // The dashboard itself shows the problems of other services. The details of the question have them too.
     ...plan.advice.flatMap(advice =>
       plan.objects

@@ -1,5 +1,5 @@
 import { suggestWord } from '../../basics/text.ts'
-import { expandHome, splitTypedWords } from '../../basics/typed-words.ts'
+import { expandHome, findTypedWords, splitTypedWords } from '../../basics/typed-words.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import type { Deploy } from '../deploy.ts'
 import type { RunCommand } from '../run-command.ts'
@@ -67,14 +67,11 @@ export function isStackFileNext(words: readonly string[]): boolean {
   return words.some((word, index) => !word.startsWith('-') && !takesValue(words[index - 1]))
 }
 
-/** A shell gets the text only if it has quotes, variables or other syntax. */
-export function parseOtherCommand(text: string): UserCommand {
-  const line = text.trim().replace(/^--\s+/, '')
-  const isPlain = /^[\w./+-]+(?: +[\w./+:,=@%-]+)*$/.test(line)
-  // The path of a program would get past its wrapper.
-  const script = line.replace(/^\/\S*\/(?=(?:docker|sudo|doas|su|ssh)\s)/, '')
-  return { kind: 'other', words: isPlain ? line.split(/ +/) : ['sh', '-c', script] }
-}
+/** The command of a line that `splitArguments` accepts. `home`: replaces `~` at the start of a word without quotes. */
+export const parseOtherCommand = (line: string, home = '~'): UserCommand => ({
+  kind: 'other',
+  words: findTypedWords(line).map(({ source, value }) => (source.startsWith('~') ? expandHome(value, home) : value)),
+})
 
 export const toggleSwitch = (command: DeployCommand, toggled: DeploySwitch): DeployCommand => ({
   ...command,
@@ -99,8 +96,6 @@ export function toOperation(command: UserCommand, plan: CommandPlan | null): Dep
     const { stack } = command
     return { kind: 'deploy', stack, name: stack, options: listOptions(command), services }
   }
-  const [first = '', second, third = ''] = command.words
-  const line = first === 'sh' && second === '-c' ? third : command.words.join(' ')
-  const [, program] = /^(?:[\w./+-]*\/)?(docker(?: [a-z]+){0,2}|[\w.+-]+)(?= |$)/.exec(line) ?? []
-  return { kind: 'run-command', name: program ?? 'sh', services }
+  const [, subcommand = ''] = /^((?:[a-z]+(?: |$)){0,2})/.exec(command.words.slice(1).join(' ')) ?? []
+  return { kind: 'run-command', name: `docker ${subcommand}`.trim(), services }
 }

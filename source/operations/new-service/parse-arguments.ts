@@ -13,7 +13,7 @@ import {
 
 /**
  * `invalid`: `text` is the rest of a sentence that begins with `argument`, which is an option or `IMAGE`.
- * `needs-cli`: only the docker CLI or a shell can read `argument`.
+ * `needs-cli`: only the docker CLI can read `argument`.
  */
 export type ParsedCreation =
   | { readonly kind: 'valid'; readonly operation: CreateService }
@@ -81,20 +81,19 @@ export function checkServiceArguments(
 /** Source: moby/swarmkit manager/controlapi/common.go (isValidDNSName) */
 const SERVICE_NAME = /^[a-z\d](?:[\w-]{0,61}[a-z\d])?$/i
 
-/**
- * Splits a line into words as a shell does. Variables need a real shell. Syntax that runs programs or writes files is
- * refused: it is usually meant for the container, and a plan would carry it out on this machine before any question.
- */
-export function splitArguments(text: string): string[] | Exclude<ParsedCreation, { readonly kind: 'valid' }> {
+/** Splits a line into words as a shell does. No shell runs the line, so its other syntax is refused. */
+export function splitArguments(text: string): string[] | (ParsedCreation & { readonly kind: 'invalid' }) {
   const line = text.trim()
-  const unquoted = line.replace(QUOTED_PART, part => (part.startsWith('"') ? part.replace(/\\.|[^$`]/gs, '') : '_'))
   const words = splitQuotedWords(line)
   if (words === null) return invalid('A quote', 'is not closed')
+  // A shell expands `$` and backticks in double quotes too.
   const expanded = line.replace(QUOTED_PART, part => (part.startsWith('"') ? part.replace(/\\./gs, '') : '_'))
+  const unquoted = line.replace(QUOTED_PART, '_')
   const [action] = /\$\(|`/.exec(expanded) ?? /[;&|<>()]/.exec(unquoted) ?? []
   if (action !== undefined) return invalid(action, "needs a shell: for one in the container, write sh -c '…'")
-  const [syntax] = /\$|(?<!\S)[#~]/.exec(unquoted) ?? []
-  return syntax === undefined ? words : needsCli(`the shell's ${syntax}`)
+  if (expanded.includes('$')) return invalid('$', 'needs a shell: type the value, or keep the $ in single quotes')
+  if (/(?<!\S)#/.test(unquoted)) return invalid('#', 'begins a comment: remove it, or put it in quotes')
+  return unquoted.includes('\n') ? invalid('A line break', 'begins another command: enter one at a time') : words
 }
 
 const invalid = (argument: string, text: string) => ({ kind: 'invalid', argument, text }) as const

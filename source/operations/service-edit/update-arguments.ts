@@ -1,11 +1,11 @@
-import { findOpenQuote, findTypedWords, splitQuotedWords } from '../../basics/typed-words.ts'
+import { findOpenQuote, findTypedWords } from '../../basics/typed-words.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import { IMPLIED_OPTIONS, NO_LOOKUP, splitArguments } from '../new-service/parse-arguments.ts'
 import { acceptValue, type Parsed, rejectValue } from '../values/typed-value.ts'
 import { type Flag, FORCE } from './setting.ts'
 import { findSettingOfFlag } from './settings.ts'
 
-/** `image`: `''` if it stays. `cliArgument`: the first one that only the docker CLI or a shell can read. */
+/** `image`: `''` if it stays. `cliArgument`: the first one that only the docker CLI can read. */
 export type UpdateArguments = {
   readonly flags: readonly Flag[]
   readonly image: string
@@ -16,14 +16,13 @@ export type UpdateArguments = {
 
 /** Reads the options of `docker service update`. */
 export function parseUpdateArguments(text: string): Parsed<UpdateArguments> {
-  const split = splitArguments(text)
-  if (!Array.isArray(split) && split.kind === 'invalid') return rejectValue(`${split.argument} ${split.text}`)
-  const words = splitQuotedWords(text) ?? []
+  const words = splitArguments(text)
+  if (!Array.isArray(words)) return rejectValue(`${words.argument} ${words.text}`)
   if (words.includes('--help')) return rejectValue('--help works in a shell: run docker service update --help there')
   const asksRegistry = !words.includes(NO_LOOKUP)
   const flags: Flag[] = []
   let isForced = false
-  let cliArgument = Array.isArray(split) ? null : split.argument
+  let cliArgument: string | null = null
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (word === NO_LOOKUP || IMPLIED_OPTIONS.includes(word)) continue
     const [name = '', assigned] = word.split(/=(.*)/s)
@@ -31,8 +30,7 @@ export function parseUpdateArguments(text: string): Parsed<UpdateArguments> {
     if (setting !== undefined || name === '--image') {
       const flag: Flag = [name, assigned ?? words.shift() ?? '']
       flags.push(flag)
-      if (name === '--env-add' && Array.isArray(split) && !NEXT_OPTION.test(words[0] ?? '--'))
-        return rejectValue(STRAY_WORD)
+      if (name === '--env-add' && !NEXT_OPTION.test(words[0] ?? '--')) return rejectValue(STRAY_WORD)
       if (setting?.needsCli?.(flag)) cliArgument ??= `this ${name}`
     } else if (word === FORCE) isForced = true
     else if (word.startsWith('-')) cliArgument ??= name.startsWith('--') ? name : name.slice(0, 2)

@@ -39,14 +39,7 @@ import type { Write } from './writes.ts'
 /** What is known about a command apart from its requests to the copy. Nothing in it is masked. */
 export type CommandEnd = Pick<
   CommandPlan,
-  | 'exitCode'
-  | 'exceededLimit'
-  | 'hasLeftProcess'
-  | 'output'
-  | 'requestCount'
-  | 'unansweredRequests'
-  | 'refusedCalls'
-  | 'registryCalls'
+  'exitCode' | 'exceededLimit' | 'output' | 'requestCount' | 'unansweredRequests'
 > & {
   readonly words: readonly string[]
   /** Values in the environment of the command that must not be shown. */
@@ -128,7 +121,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
       problems: [...refusals, ...findImageProblems(effects, end, cluster), ...findServiceProblems(effects, context)],
     }
   })
-  const { exitCode, exceededLimit, hasLeftProcess, requestCount, stackServices } = end
+  const { exitCode, exceededLimit, requestCount, stackServices } = end
   const { swarm } = copy
   const { advice: existingProblems, presumedFixed } = findExistingProblems(cluster, run, plan)
   const sentIds = new Set(writes.map(({ id }) => id))
@@ -136,12 +129,9 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     command: formatMaskedCommand(end.words, known),
     exitCode,
     exceededLimit,
-    hasLeftProcess,
     output: mask(end.output),
     requestCount,
     unansweredRequests: end.unansweredRequests.map(mask),
-    refusedCalls: end.refusedCalls.map(mask),
-    registryCalls: end.registryCalls.map(mask),
     objects: objects.map(maskProblems),
     quorum: { before: plan.quorum.before, after: plan.quorum.after },
     isSettled,
@@ -157,7 +147,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   }
 }
 
-/** Compares the swarm before and after the whole command, because a script may add the constraints first. */
+/** Finds the data that a task could leave behind later, with the specs and the nodes as they are after the command. */
 function findLaterRisks(
   writes: readonly Write[],
   { copy, changedServiceIds }: CommandRun,
@@ -203,7 +193,7 @@ function selectEffects(
   }
 }
 
-/** A script may expect a refusal, as in `docker network create … || true`. */
+/** A refusal is only a warning if the docker CLI has ignored it. */
 function findRefusals({ kind, name }: ComparedObject, writes: readonly Write[], end: CommandEnd): PlannedProblem[] {
   const texts = writes.flatMap(write => (write.kind === kind && write.name === name ? (write.refusal ?? []) : []))
   const severity = end.exitCode === 0 ? 'warning' : 'error'

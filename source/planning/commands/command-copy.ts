@@ -1,5 +1,4 @@
 import { decodeUrlPart } from '../../basics/text.ts'
-import { SECOND_MS } from '../../basics/time-units.ts'
 import { type CommandPlan, judgePlan } from '../../operations/commands/command-plan.ts'
 import { findService } from '../../simulator/control-api/find.ts'
 import type { StoredService } from '../../simulator/state/objects.ts'
@@ -22,39 +21,29 @@ export type WhatIfOptions = { readonly zoneLabel: string }
 
 /** The copy of a swarm on which a command runs. */
 export type CommandCopy = {
-  /**
-   * `pausedMs`: the real time since the previous answer. Returns null if the command has to be stopped: it waits for
-   * something that does not happen.
-   */
-  readonly answer: (request: CopyRequest, pausedMs: number) => CopyAnswer | null
+  /** Returns null if the command has to be stopped: it waits for something that does not happen. */
+  readonly answer: (request: CopyRequest) => CopyAnswer | null
   /** Lets the swarm settle after the end of the command, and compares it with the reading. */
   readonly finish: (end: CommandEnd, whatIf?: WhatIfOptions) => CommandPlan
   readonly writes: readonly Write[]
 }
 
-/**
- * Simulated time stands still while the command works, and passes while it sleeps. If the command waits for the swarm,
- * the swarm settles at once.
- */
+/** Simulated time stands still while the command works. If the command waits for the swarm, the swarm settles at once. */
 export function openCommandCopy(original: InitialSwarm): CommandCopy {
   const initial = hasCopyLabel(original.reading.info.Labels) ? markUnrecorded(original) : original
   const trial = startCommandTrial(initial, FIRST_SEED)
   const { swarm } = trial.copy
   const writes: Write[] = []
-  /** How often each path was read since the last write, and when first. */
-  const reads = new Map<string, { readonly count: number; readonly sinceMs: number }>()
-  let realMs = 0
-  /** The services that the present docker process has sent. Each process begins with a ping. */
+  /** How often each path was read since the last write. */
+  const reads = new Map<string, number>()
   const sentServiceIds = new Set<string>()
-  /** The services whose progress a docker CLI has shown. */
+  /** The services whose progress the docker CLI has shown. */
   const watchedIds = new Set<string>()
   let isSettled = true
 
   return {
     writes,
-    answer: (request, pausedMs) => {
-      realMs += pausedMs
-      if (writes.length > 0) trial.wait(Math.floor(pausedMs / SECOND_MS) * SECOND_MS)
+    answer: request => {
       const answer = request.method === 'GET' || request.method === 'HEAD' ? read(request) : write(request)
       return answer === null ? null : toRealAnswer(request, answer, initial.reading)
     },
@@ -72,18 +61,13 @@ export function openCommandCopy(original: InitialSwarm): CommandCopy {
   }
 
   function read(request: CopyRequest): CopyAnswer | null {
-    if (routeOf(request) === '/_ping') sentServiceIds.clear()
     const watchedId = findWatchedService(request)
     if (watchedId !== null) watchedIds.add(watchedId)
-    const isRepeatable = /^\/(?:services|tasks|nodes|networks)\b/.test(routeOf(request))
-    const { count: repeats = 0, sinceMs = realMs } = (isRepeatable ? reads.get(request.path) : undefined) ?? {}
-    reads.set(request.path, { count: repeats + 1, sinceMs })
+    const repeats = POLLED_ROUTE.test(routeOf(request)) ? (reads.get(request.path) ?? 0) : 0
+    reads.set(request.path, repeats + 1)
     if (writes.length > 0 && (watchedId !== null || repeats > 0)) isSettled &&= trial.settle()
     const makesNoProgress = repeats > 0 && (!isSettled || (watchedId !== null && trial.isBehind(watchedId)))
-    // The CLI reads a node once for each list of tasks, so that alone is no loop.
-    const isLooping =
-      repeats >= MAX_REPEATS && realMs - sinceMs >= MAX_LOOP_MS && !routeOf(request).startsWith('/nodes/')
-    if (makesNoProgress || isLooping) {
+    if (makesNoProgress || repeats >= MAX_POLLS) {
       isSettled &&= !makesNoProgress && !trial.isBehind()
       if (!isSettled) trial.waitUntilLimit()
       return null
@@ -164,12 +148,10 @@ export function openCommandCopy(original: InitialSwarm): CommandCopy {
   }
 }
 
-/**
- * A script that reads the same list this often and this long waits for something that does not happen on the copy. A
- * shorter loop may end by itself, and go on to a rollback.
- */
-const MAX_REPEATS = 5
-const MAX_LOOP_MS = 30_000
+/** The docker CLI reads these again and again while it waits: for a service, a removed stack or a new root CA. */
+const POLLED_ROUTE = /^\/(?:services|tasks|swarm)\b/
+/** About 30 s. A CLI that polls longer waits for something that does not happen on the copy. */
+const MAX_POLLS = 150
 /** Together about half a second. */
 const STEPS_FOR_REPLAYS = 12_000
 const MAX_REPLAYS = 30

@@ -52,12 +52,10 @@ export function compareObjects(
       .map(id => compareObject(kind, id, old.get(id), now.get(id)))
       .filter(({ id, change }) => change !== 'unchanged' || sentIds.has(id) || alsoIds.has(id))
     const names = new Set(compared.map(({ name }) => name))
-    const others = [...Map.groupBy(sent, ({ name }) => name)].flatMap(([name, group]): readonly ComparedObject[] => {
-      if (names.has(name)) return []
-      const isCreated = group.some(({ verb, refusal }) => verb === 'create' && refusal === null)
-      return [{ kind, id: '', name, change: isCreated ? 'temporary' : 'refused', fields: [] }]
-    })
-    return [...compared, ...others].toSorted((one, other) => compareNaturally(one.name, other.name))
+    const refused = [...new Set(sent.map(({ name }) => name))]
+      .filter(name => !names.has(name))
+      .map((name): ComparedObject => ({ kind, id: '', name, change: 'refused', fields: [] }))
+    return [...compared, ...refused].toSorted((one, other) => compareNaturally(one.name, other.name))
   })
 }
 

@@ -1,8 +1,10 @@
-import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
+import { withDockerHost } from '../../engine/endpoints/docker-environment.ts'
 import type { Engine, ListedKind } from '../../engine/engine.ts'
-import { runProgram } from '../../engine/run-program.ts'
+import { findProgram, runProgram } from '../../engine/run-program.ts'
 import type { CommandPlan } from '../../operations/commands/command-plan.ts'
+import { findPlannableWords } from '../../operations/commands/plannable-command.ts'
 import { ListenError } from '../../simulator/server/unix-sockets.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
@@ -11,25 +13,26 @@ import type { CommandEnd } from '../commands/build-command-plan.ts'
 import type { CopyAnswer, CopyRequest } from '../commands/command-trial.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
 import { readDeployedServices } from './read-deploys.ts'
-import { createSandbox, type Sandbox, SandboxError } from './sandbox.ts'
 import { serveCopy } from './serve-copy.ts'
 
-/** Finds out what a command would change, by running it in a sandbox against a simulated copy of the swarm. */
+/** Finds out what a docker command would change, by running it against a simulated copy of the swarm. */
 export async function planCommand(options: PlanOptions): Promise<PlannedCommand> {
-  let sandbox: Sandbox | null = null
+  const notRun = (text: string): PlannedCommand => ({ ok: false, reason: 'not-run', text })
+  const dockerWords = findPlannableWords(options.words)
+  if (typeof dockerWords === 'string') return notRun(dockerWords)
+  const [program = ''] = options.words
+  if (findProgram(program, options.environment) === null) return notRun(explainMissingDocker(program))
   try {
-    sandbox = createSandbox(options.words, options.environment)
     const initial = await readInitialSwarm(options)
     if (typeof initial === 'string') return { ok: false, reason: 'no-reading', text: initial }
-    return { ok: true, plan: await runOnCopy(await options.openCopy(initial), sandbox, options) }
+    const copy = await options.openCopy(initial)
+    const end = await runOnCopy(copy, options)
+    const stackServices = await readDeployedServices(dockerWords, options.environment)
+    return { ok: true, plan: await copy.finish({ ...end, stackServices }) }
   } catch (error) {
-    if (error instanceof SandboxError || error instanceof ListenError)
-      return { ok: false, reason: 'not-run', text: error.message }
-    if (error instanceof Error && 'syscall' in error)
-      return { ok: false, reason: 'not-run', text: `Can't run the command: ${error.message}` }
+    if (error instanceof ListenError) return notRun(error.message)
+    if (error instanceof Error && 'syscall' in error) return notRun(`Can't run the command: ${error.message}`)
     throw error
-  } finally {
-    sandbox?.remove()
   }
 }
 
@@ -40,7 +43,7 @@ export type PlannedCommand =
 
 /** A `CommandCopy`, in this thread or in another one. */
 export type RemoteCopy = {
-  readonly answer: (request: CopyRequest, pausedMs: number) => Promise<CopyAnswer | null> | CopyAnswer | null
+  readonly answer: (request: CopyRequest) => Promise<CopyAnswer | null> | CopyAnswer | null
   readonly finish: (end: CommandEnd) => Promise<CommandPlan> | CommandPlan
 }
 
@@ -58,9 +61,12 @@ export type PlanOptions = {
   readonly hasInput?: boolean
   /** Called once if the command still runs after a few seconds. */
   readonly onSlow?: () => void
-  /** Measures the pauses between the requests of the command. */
-  readonly clock?: Clock
 }
+
+const explainMissingDocker = (program: string): string =>
+  program === 'docker'
+    ? 'A plan needs the docker CLI, which is not on the PATH: install it on this machine; it needs no engine here'
+    : `Command not found: ${program} is missing or not executable; check the path`
 
 const MISSING_KINDS: readonly ListedKind[] = ['networks', 'secrets', 'configs']
 
@@ -82,39 +88,34 @@ async function readInitialSwarm({ engine, reading, signal }: PlanOptions): Promi
 
 const SLOW_AFTER_MS = 5_000
 
-/** Serves the copy on the sandbox's socket while the command runs. A `null` answer of the copy stops the command. */
-async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOptions): Promise<CommandPlan> {
-  const { words, engine, signal, hasInput = false, clock = SYSTEM_CLOCK } = options
+/** Serves the copy on a socket while the command runs. A `null` answer of the copy stops the command. */
+async function runOnCopy(copy: RemoteCopy, options: PlanOptions): Promise<Omit<CommandEnd, 'stackServices'>> {
+  const { words, engine, signal, hasInput = false } = options
   const stopped = new AbortController()
   const server = await serveCopy({
-    socketPath: sandbox.socketPath,
-    answer: async (request, pausedMs) => {
-      const answer = await copy.answer(request, pausedMs)
+    answer: async request => {
+      const answer = await copy.answer(request)
       if (answer === null) stopped.abort()
       return answer
     },
     askRegistry: engine.askRegistry,
-    onRequestLimit: () => stopped.abort('requests'),
-    clock,
   })
-  const { environment } = sandbox
+  // The variables are not enough: `docker` can be a wrapper that drops them, as sudo does, or sets its own.
+  const wordsOnCopy = words.toSpliced(1, 0, '--host', server.url)
+  const environment = withDockerHost(options.environment, server.url)
   const runOptions = { environment, limit: LIMITS.programs.planned, hasInput, signal, stopSignal: stopped.signal }
   const slowTimer = setTimeout(() => options.onSlow?.(), SLOW_AFTER_MS)
-  const ended = await runProgram(sandbox.words, runOptions).finally(() => {
+  const ended = await runProgram(wordsOnCopy, runOptions).finally(() => {
     clearTimeout(slowTimer)
     return server.close()
   })
   signal.throwIfAborted()
   const wasStopped = stopped.signal.aborted || ended.exceededLimit !== null
-  return copy.finish({
+  return {
     ...ended,
     ...server.requests(),
     words,
     exitCode: wasStopped ? null : ended.exitCode,
-    exceededLimit: stopped.signal.reason === 'requests' ? 'requests' : ended.exceededLimit,
     secrets: listSecretValues(environment),
-    refusedCalls: sandbox.listRefusedCalls(),
-    registryCalls: sandbox.listRegistryCalls(),
-    stackServices: await readDeployedServices(sandbox.listDeployCalls()),
-  })
+  }
 }

@@ -1,21 +1,22 @@
-import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { isJsonObject } from '../../basics/objects.ts'
 import { readStackServices } from '../../files/stack-files.ts'
 import { maskSettingStrictly } from '../../swarm/masking/mask-text.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
 import type { StackService } from '../commands/find-advice.ts'
-import type { DeployCall } from './wrappers.ts'
 
-/** Reads the stack files of the deploys that a command has run. A file that is gone or was a pipe is left out. */
-export async function readDeployedServices(calls: readonly DeployCall[]): Promise<readonly StackService[]> {
-  return (await Promise.all(calls.map(readDeploy))).flat()
-}
-
-async function readDeploy({ folder, variables, words }: DeployCall): Promise<readonly StackService[]> {
-  const { values: options, positionals } = parseArgs({ args: [...words], options: OPTIONS, strict: false })
+/**
+ * Reads the stack files of a deploy. `words`: those after `docker` and its own options. Other commands have no
+ * services. A file that is gone or was a pipe is left out.
+ */
+export async function readDeployedServices(
+  [object, verb, ...args]: readonly string[],
+  environment: NodeJS.ProcessEnv,
+): Promise<readonly StackService[]> {
+  if (object !== 'stack' || (verb !== 'deploy' && verb !== 'up')) return []
+  const { values: options, positionals } = parseArgs({ args, options: OPTIONS, strict: false })
   const paths = (options['compose-file'] ?? []).flatMap(list => String(list).split(','))
-  const files = await Promise.all(paths.map(path => readStackServices(resolve(folder, path))))
+  const files = await Promise.all(paths.map(path => readStackServices(path)))
   return [...Map.groupBy(files.flat(), ([name]) => name)].map(([name, parts]) => {
     // A later file replaces the values of an earlier one.
     const values = [
@@ -29,9 +30,9 @@ async function readDeploy({ folder, variables, words }: DeployCall): Promise<rea
       relativePaths: values.flatMap(({ path, text }) =>
         path[0] === 'volumes' && RELATIVE_PATH.test(text) ? text : [],
       ),
-      emptyVariables: variables === null ? [] : values.flatMap(value => findEmptyVariables(value, variables)),
+      emptyVariables: values.flatMap(value => findEmptyVariables(value, environment)),
       interpolatedNames: values.flatMap(({ path: [key, variable = ''], text }) =>
-        variables !== null && key === 'environment' && text.includes('$') ? variable : [],
+        key === 'environment' && text.includes('$') ? variable : [],
       ),
     }
   })
@@ -89,11 +90,11 @@ function readMount(mount: unknown): readonly [target: string, source: string] {
  * Finds the variables without a value and without a default. A `$` inside a password also starts a variable, so only the
  * key is named where the name may be part of one.
  */
-function findEmptyVariables({ path, text }: FileValue, variables: ReadonlySet<string>): readonly string[] {
+function findEmptyVariables({ path, text }: FileValue, environment: NodeJS.ProcessEnv): readonly string[] {
   const key = path.findLast(part => !/^\d+$/.test(part)) ?? ''
   return [...text.matchAll(/\$(?:\$|\{(\w+)\}|\{[^}]*\}|([a-z_]\w*))/gi)].flatMap(([found, braced, bare]) => {
     const name = braced ?? bare
-    if (name === undefined || variables.has(name)) return []
+    if (name === undefined || environment[name]) return []
     const isPublic = /^[A-Z_\d]+$/.test(name) && (found === text || maskSettingStrictly(key, text).includes(found))
     return braced !== undefined || isPublic ? `$${name}` : `a variable in ${key}`
   })

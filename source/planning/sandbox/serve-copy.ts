@@ -1,7 +1,11 @@
+import { mkdtempSync, rmSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { parseJsonOrNull } from '../../basics/objects.ts'
+import { chooseSocketFolderPrefix } from '../../basics/socket-paths.ts'
 import { decodeUrlPart } from '../../basics/text.ts'
 import type { Engine } from '../../engine/engine.ts'
 import { readRegistryAnswer } from '../../engine/registry/look-up-image.ts'
@@ -18,40 +22,42 @@ import { routeOf } from '../commands/writes.ts'
 
 type ServedRequests = Pick<CommandEnd, 'requestCount' | 'unansweredRequests' | 'imageLookups'>
 
-type CopyServer = { readonly requests: () => ServedRequests; readonly close: () => Promise<void> }
+type CopyServer = { readonly url: string; readonly requests: () => ServedRequests; readonly close: () => Promise<void> }
 
 type ServerOptions = {
-  readonly socketPath: string
   /** Null: the command has been stopped, and gets no answer. */
-  readonly answer: (request: CopyRequest, pausedMs: number) => Promise<CopyAnswer | null>
+  readonly answer: (request: CopyRequest) => Promise<CopyAnswer | null>
   readonly askRegistry: Engine['askRegistry']
-  /** Called if the requests exceed their limit. They get no answer then. */
-  readonly onRequestLimit: () => void
-  /** Measures the pauses of the command. */
-  readonly clock: Clock
 }
 
+const SOCKET_NAME = 'copy.sock'
+
 /**
- * Serves the copy of a swarm on a unix socket. Questions about images go to the real engine, and are the only requests
- * that reach it: without their digests, every pinned image would look changed.
+ * Serves the copy of a swarm on a private unix socket. Questions about images go to the real engine, and are the only
+ * requests that reach it: without their digests, every pinned image would look changed.
  */
-export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
-  const { socketPath, answer, askRegistry, onRequestLimit, clock } = options
+export async function serveCopy({ answer, askRegistry }: ServerOptions): Promise<CopyServer> {
+  const folder = mkdtempSync(chooseSocketFolderPrefix(resolve(tmpdir()), [SOCKET_NAME]))
+  const socketPath = join(folder, SOCKET_NAME)
+  const removeFolder = (): void => rmSync(folder, { recursive: true, force: true })
+  // A signal ends the program without closing the copy.
+  process.once('exit', removeFolder)
   const unanswered = new Set<string>()
   const lookups = new Map<string, ImageLookup>()
   const closed = new AbortController()
   let requestCount = 0
-  let requestBytes = 0
-  let answeredAt = clock.monotonicNow()
   const listener = await listenOnSocket(socketPath, (incoming, response) => {
     requestCount += 1
     respond(incoming, response).catch(error => sendFailure(response, error))
   })
   return {
+    url: `unix://${socketPath}`,
     requests: () => ({ requestCount, unansweredRequests: [...unanswered], imageLookups: lookups }),
-    close: () => {
+    close: async () => {
       closed.abort()
-      return listener.close()
+      await listener.close()
+      process.off('exit', removeFolder)
+      removeFolder()
     },
   }
 
@@ -60,26 +66,18 @@ export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
     const image = method === 'GET' ? /^\/distribution\/(.+)\/json$/.exec(routeOf({ path }))?.[1] : undefined
     const credentials = String(incoming.headers['x-registry-auth'] ?? '')
     if (image !== undefined) return send(response, await lookUpImage(decodeUrlPart(image), credentials))
-    if (!canCopyAnswer({ method, path })) {
-      // The body of a build can be gigabytes.
-      incoming.resume()
-      return send(response, refuse(`${method} ${routeOf({ path })}`))
-    }
+    if (!canCopyAnswer({ method, path })) return send(response, refuse(`${method} ${routeOf({ path })}`))
     const body = await readRequestBody(incoming)
     if (body === null) return sendTooLarge(response)
-    requestBytes += Buffer.byteLength(body)
-    if (requestBytes > LIMITS.plannedRequestBytes) return onRequestLimit()
     const headers = {
       'content-type': incoming.headers['content-type'],
       'x-registry-auth': mayHelpToPull(credentials, body, lookups) ? credentials : '',
     }
-    const request = { method, path, headers, body }
-    const answered = await answer(request, clock.monotonicNow() - answeredAt)
+    const answered = await answer({ method, path, headers, body })
     if (answered !== null) send(response, answered)
   }
 
   function send(response: ServerResponse, { status, headers, body }: CopyAnswer): void {
-    answeredAt = clock.monotonicNow()
     response.writeHead(status, headers).end(body)
   }
 

@@ -302,7 +302,6 @@ test('plans in all three formats, and the questions of :deploy and :plan, contai
       ':deploy': JSON.stringify(askAboutCommand(parseDeploy('shop stack.yml'), result)),
       ':plan': JSON.stringify(askAboutCommand({ kind: 'other', words }, result)),
       ':plan before its result': JSON.stringify(askAboutCommand({ kind: 'other', words }, null)),
-      ':plan of a script': JSON.stringify(askAboutCommand({ kind: 'other', words: ['sh', '-c', written] }, null)),
     }
     for (const [where, text] of Object.entries(texts))
       for (const one of [secret, quoted, variable]) assertNoPassword(text, one, where)

@@ -17,15 +17,13 @@ configs: { settings: { file: ./settings.txt } }`,
   'settings.txt': 'c=1',
 }
 
-/** Runs a command after its plan. `script` stands in for docker and for `script.sh`. `edited` changes in between. */
-async function run(t: TestContext, script: string, { edited = '', isScript = false } = {}) {
+/** Runs a command after its plan. `script` stands in for docker. `edited` changes in between. */
+async function run(t: TestContext, script: string, { edited = '' } = {}) {
   const PATH = temporaryFolder(t)
-  for (const name of ['docker', 'script.sh']) writeFileSync(join(PATH, name), `#!/bin/sh\n${script}\n`, { mode: 0o700 })
+  writeFileSync(join(PATH, 'docker'), `#!/bin/sh\n${script}\n`, { mode: 0o700 })
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(PATH, name), text)
-  const files = isScript ? [] : [join(PATH, 'stack.yml')]
-  const command: UserCommand = isScript
-    ? { kind: 'other', words: ['script.sh'] }
-    : { kind: 'deploy', stack: 'shop', files, switches: [], resolveImage: '' }
+  const files = [join(PATH, 'stack.yml')]
+  const command: UserCommand = { kind: 'deploy', stack: 'shop', files, switches: [], resolveImage: '' }
   const filesDigest = await digestStackFiles(files)
   if (edited !== '') writeFileSync(join(PATH, edited), '\n# edited', { flag: 'a' })
   const context = {
@@ -45,12 +43,9 @@ test('a deploy runs only with the files that were planned', async t => {
     assert.deepEqual(await run(t, 'exit 0', { edited }), refusedOutcome({ kind: 'not-run', text }), edited)
 })
 
-test('a failure reports the error of docker, and no other output of a script', async t => {
+test('a failure reports the error of docker', async t => {
   const failure = (text: string) => refusedOutcome({ kind: 'command-failed', exitCode: 3, text })
   assert.deepEqual(await run(t, 'echo Creating; echo invalid TOKEN=hunter2 >&2; exit 3'), failure('invalid TOKEN=•••'))
-  const error = 'Error response from daemon: no such service'
-  assert.deepEqual(await run(t, `echo ${error}; echo hunter2; exit 3`, { isScript: true }), failure(error))
-  assert.deepEqual(await run(t, 'echo hunter2; exit 3', { isScript: true }), failure(''))
 })
 
 test('a deploy that fails on an edited secret says what to do', async t => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { onSockets, swarmtop } from '../../helpers/built-program.ts'
@@ -98,29 +98,55 @@ secrets: { key: { file: key.txt } }`,
 
 describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI here' }, () => {
   test('fails with one sentence if the plan would be incomplete', async t => {
-    const { plan, socket } = await serveShop(t)
+    const { plan } = await serveShop(t)
     const table = [
       ['docker service rm nothing', /^The command failed with exit code 1/],
-      ['true', /^The copy received no request/],
-      [
-        'docker push a/b; docker run a; docker node ls',
-        /^The copy can't answer POST \S+\/push, POST \/containers\/create:/,
-      ],
-      [`docker -H unix://${socket} service rm web; docker node ls`, /^Refused to run docker -H/],
+      ['docker volume create data', /^The copy can't answer POST \/volumes\/create:/],
+      ['/nowhere/docker node ls', /^Command not found: \/nowhere\/docker is missing/],
     ] as const
-    for (const [script, sentence] of table) {
-      const { code, out, error } = await plan('--', 'sh', '-c', script)
-      assert.deepEqual([code, error.trimEnd().split('\n').length], [4, 1], script)
+    for (const [line, sentence] of table) {
+      const { code, out, error } = await plan('--', ...line.split(' '))
+      assert.deepEqual([code, error.trimEnd().split('\n').length], [4, 1], line)
       assert.match(error.replace('swarmtop: ', ''), sentence)
       assert.doesNotMatch(out, /Nothing changes/)
     }
   })
 
-  test('sends nothing to a registry for docker manifest push', async t => {
-    const { plan } = await serveShop(t)
-    const { code, error } = await plan('--', 'sh', '-c', 'docker manifest push 127.0.0.1:1/app:1; docker node ls')
-    assert.equal(code, 4)
-    assert.match(error, /^swarmtop: Refused to run docker manifest push, which could change a registry: [^\n]+\n$/)
+  test('refuses a script and another host before anything starts', async t => {
+    const { plan, socket, proxy, directory } = await serveShop(t)
+    const script = join(directory, 'deploy.sh')
+    writeFileSync(script, `#!/bin/sh\ntouch ${directory}/ran`, { mode: 0o700 })
+    for (const [words, sentence] of [
+      [[script], /^swarmtop: A plan runs only docker: .*swarmtop plan -- docker stack deploy [^\n]+\n$/],
+      [['docker', '-H', `unix://${socket}`, 'service', 'rm', 'web'], /another host or context/],
+    ]) {
+      const { code, out, error } = await plan('--', ...words)
+      assert.deepEqual([code, out], [4, ''])
+      assert.match(error, sentence)
+    }
+    assert.deepEqual([existsSync(join(directory, 'ran')), proxy.asked], [false, []])
+  })
+
+  test('keeps a wrapper of docker away from the real swarm', async t => {
+    const { plan, socket, proxy, directory } = await serveShop(t)
+    const wrapper = join(directory, 'docker')
+    for (const [call, exitCode] of [
+      [`DOCKER_HOST=unix://${socket} docker`, 2],
+      [`docker -H unix://${socket}`, 4],
+    ]) {
+      writeFileSync(wrapper, `#!/bin/sh\n${call} "$@"`, { mode: 0o700 })
+      assert.equal((await plan('--', wrapper, 'service', 'scale', '-d', 'web=3')).code, exitCode, call)
+    }
+    assert.deepEqual([...new Set(proxy.asked.map(({ method }) => method))], ['GET'])
+  })
+
+  test('reads a stack from a pipe', async t => {
+    const { socket } = await serveShop(t)
+    const wrapper = ['sh', '-c', 'echo "$0" | "$@"', '{ version: "3.8", services: { api: { image: "api:1" } } }']
+    const deploy = ['docker', 'stack', 'deploy', '-c', '-', 'shop']
+    const { code, out } = await swarmtop(['plan', ...onSockets(socket), '--', ...deploy], { wrapper }).run()
+    assert.equal(code, 2)
+    assert.match(out, /^\+ shop_api +image api:1/m)
   })
 
   test('needs a manager', async t => {
@@ -147,64 +173,17 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
     assert.deepEqual([code, /"TOKEN=(.*)"/.exec(out)?.[1]], [0, '•••'])
   })
 
-  test('masks the arguments of a container in a trace and in its inspection', async t => {
-    const { plan, directory } = await serveShop(t)
-    const script = join(directory, 'deploy.sh')
-    const update = `docker service update -d --args '--requirepass opensesame' --health-cmd 'redis-cli -a swordfish' web`
-    writeFileSync(script, `set -x\n${update}\ndocker service inspect web`)
-    const { out } = await plan('--', 'sh', script)
-    assert.match(out, /^\+ docker service update .*--requirepass •••.*redis-cli -a •••.*"--requirepass",\s+"•••"/ms)
-    assert.doesNotMatch(out, /opensesame|swordfish/)
-  })
-
-  test('stops a command that prints without an end', async t => {
-    const { plan } = await serveShop(t)
-    // `head` only protects the disk from a program without the limit.
-    const { code, out, error } = await plan(
-      '--json',
-      '--',
-      'sh',
-      '-c',
-      'docker node ls; yes "$PATH" | head -c 100000000',
-    )
-    assert.equal(code, 4)
-    assert.equal(error, 'swarmtop: The command printed more than 64 MiB and was stopped: make it print less\n')
-    assert.partialDeepStrictEqual(JSON.parse(out), { result: 'failed', exitCode: null, exceededLimit: 'output' })
-  })
-
-  test('stops a command whose requests are too large together', async t => {
-    const { plan } = await serveShop(t)
-    const script = `const socketPath = process.env.DOCKER_HOST.slice('unix://'.length)
-      let left = 20
-      const send = () => left-- > 0 && http.request({ socketPath, method: 'POST', path: '/configs/create' }, answer => answer.resume().on('end', send)).end(' '.repeat(4e6))
-      send()`
-    const { code, error } = await plan('--', process.execPath, '-e', script)
-    assert.equal(code, 4)
-    assert.match(error, /^swarmtop: The command sent more than 64 MiB to the copy and was stopped: [^\n]+\n$/)
-  })
-
-  test('says that a command still runs, and that a process has outlived it', async t => {
-    const { socket } = await serveShop(t)
-    const folder = temporaryFolder(t)
-    const untilTestEnds = `while [ -d ${folder} ]; do sleep 0.1; done`
-    const leave = `child_process.spawn('sh', ['-c', '${untilTestEnds}'], { detached: true, stdio: 'inherit' }).unref()`
-    const script = `docker node ls; '${process.execPath}' -e "${leave}"; until [ -e ${folder}/go ]; do sleep 0.1; done`
-    const child = swarmtop(['plan', ...onSockets(socket), '--', 'sh', '-c', script]).spawn(t, join(folder, 'out'))
+  test('says that a command still runs, and ends it and removes the copy at Ctrl+C', async t => {
+    const { socket, directory } = await serveShop(t)
+    const [docker, note] = [join(directory, 'docker'), join(directory, 'note')]
+    const script = `#!/bin/sh\necho $$ $DOCKER_HOST >${note}.new; mv ${note}.new ${note}; exec sleep 600`
+    writeFileSync(docker, script, { mode: 0o700 })
+    const child = swarmtop(['plan', ...onSockets(socket), '--', docker, 'node', 'ls']).spawn(t)
     assert.match(String(await once(child.stderr, 'data')), STILL_RUNS)
-    writeFileSync(join(folder, 'go'), '')
-    assert.deepEqual(await once(child, 'exit'), [0, null])
-    assert.match(readFileSync(join(folder, 'out'), 'utf8'), /^! A process that the command started still runs/m)
-  })
-
-  test('ends the command and removes the copy at Ctrl+C', async t => {
-    const { socket } = await serveShop(t)
-    const note = join(temporaryFolder(t), 'note')
-    const script = `echo $$ $DOCKER_HOST >${note}.new; mv ${note}.new ${note}; exec sleep 600`
-    const child = swarmtop(['plan', ...onSockets(socket), '--', 'sh', '-c', script]).spawn(t)
     const exited = once(child, 'exit')
     const [pid = '', host = ''] = (await waitFor('the command', () => readFileSync(note, 'utf8'))).trim().split(' ')
     const folder = dirname(host.replace('unix://', ''))
-    assert.equal(existsSync(folder), true)
+    assert.equal(statSync(folder).mode & 0o777, 0o700)
     child.kill('SIGINT')
     assert.deepEqual(await exited, [130, null])
     assert.equal(existsSync(folder), false)

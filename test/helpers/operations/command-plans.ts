@@ -12,7 +12,7 @@ import type { SimulatedSwarm } from '../simulated-swarm.ts'
 
 /** Stands for the docker CLI. `call` returns the status 0 if the copy stops the command. */
 export type CopyClient = {
-  readonly call: (method: string, path: string, body?: unknown, pausedMs?: number) => CopyReply
+  readonly call: (method: string, path: string, body?: unknown) => CopyReply
   /** Sends a login for registries with all later calls. */
   readonly logIn: () => void
   readonly changeService: (name: string, change: (spec: ApiServiceSpec) => ApiServiceSpec) => CopyReply
@@ -36,8 +36,8 @@ export function planRequests(
 ): CommandPlan {
   const copy = openCommandCopy('reading' in swarm ? swarm : readWholeSwarm(swarm))
   const headers: Record<string, string> = { 'content-type': 'application/json' }
-  const call: CopyClient['call'] = (method, path, body, pausedMs = 0) => {
-    const answer = copy.answer({ method, path, headers, body: JSON.stringify(body) ?? '' }, pausedMs)
+  const call: CopyClient['call'] = (method, path, body) => {
+    const answer = copy.answer({ method, path, headers, body: JSON.stringify(body) ?? '' })
     if (answer === null) return { status: 0, value: null, headers: {} }
     return { ...answer, value: /^[[{]/.test(answer.body) ? parseExactJson(answer.body) : answer.body }
   }
@@ -54,12 +54,11 @@ export function planRequests(
       return call('POST', `/nodes/${ID}/update?version=${Version?.Index}`, { ...Spec, ...change })
     },
   })
-  const lists = { unansweredRequests: [], refusedCalls: [], registryCalls: [], imageLookups: new Map(), secrets: [] }
+  const lists = { unansweredRequests: [], imageLookups: new Map(), secrets: [] }
   return copy.finish({
     words: ['docker'],
     exitCode: 0,
     exceededLimit: null,
-    hasLeftProcess: false,
     output: '',
     requestCount: 1,
     stackServices: [],

@@ -26,9 +26,7 @@ for (const [typed, expected = typed] of [
   ['docker service update --mount-add src=u:hunter2@h/x,dst=/d api', 'docker service update --mount-add • api'],
   ['docker service update --image auth:1 --secret-add source=db_password2,target=key api'],
   ['docker login -p hunter2', null],
-  ['echo hunter2 | docker secret create key -', null],
-  ['docker service ls; login hunter2', null],
-  ['./deploy.sh hunter2', null],
+  ['docker --config hunter2 service ls', null],
 ]) {
   test(`the journal has ${expected ?? 'no arguments'} for ${typed}`, () => {
     assert.equal(

@@ -36,15 +36,18 @@ test(':deploy explains wrong input in one sentence', () => {
   for (const [text = '', sentence] of table) assert.equal(parseDeploy(text), sentence)
 })
 
-test(':plan uses a shell only for its syntax, and the journal gets no arguments', () => {
+test(':plan splits its words without a shell, and the journal gets no arguments', () => {
   const table = [
     ['docker service update --env-add A=b api', 'docker|service|update|--env-add|A=b|api', 'docker service update'],
-    ['-- ./deploy.sh prod', './deploy.sh|prod', 'deploy.sh'],
-    ['/usr/bin/docker node ls | wc', 'sh|-c|docker node ls | wc', 'docker node ls'],
-    ['TOKEN=abc ./deploy.sh', 'sh|-c|TOKEN=abc ./deploy.sh', 'sh'],
+    [
+      "/usr/bin/docker secret create 'a b' ~/a '~/b'",
+      '/usr/bin/docker|secret|create|a b|/home/ops/a|~/b',
+      'docker secret create',
+    ],
+    ['docker --config ci stack rm shop', 'docker|--config|ci|stack|rm|shop', 'docker'],
   ]
   for (const [text = '', words, name] of table) {
-    const command = parseOtherCommand(text)
+    const command = parseOtherCommand(text, '/home/ops')
     assert.deepEqual([wordsOf(command).join('|'), toOperation(command, null).name], [words, name])
   }
 })

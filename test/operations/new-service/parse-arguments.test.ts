@@ -64,7 +64,6 @@ describe('everything else is left to the docker CLI', () => {
     ['-e TOKEN nginx', 'this -e'],
     ['-p 80-82:80-82 nginx', 'this -p'],
     ['--mode replicated-job alpine', 'this --mode'],
-    ['-e A="$HOME" nginx', "the shell's $"],
     ['-p 80:80/TCP nginx', 'this -p'],
   ]
   for (const [typed, argument] of cases) {
@@ -78,6 +77,8 @@ test('shell syntax that would run on this machine is refused, and so is an empty
     ['-e A=$HOME nginx; ls', ';'],
     ['-e "A=$(id)" nginx', '$('],
     ['-e A=`id` nginx', '`'],
+    ['-e A="$HOME" nginx', '$'],
+    ['nginx # web', '#'],
     ['--user= nginx', '--user'],
     ['--mode global --replicas-max-per-node 1 nginx', '--replicas-max-per-node'],
   ] as const) {

@@ -252,27 +252,26 @@ describe('the copy', () => {
     assert.match(printPlan(plan), /refused: service needs ingress network/)
   })
 
-  test('lets time pass while the command sleeps', () => {
-    planRequests(createShop(), ({ call }) => {
-      call('POST', '/services/create', serviceSpec('web'))
-      const [task] = call('GET', '/tasks?filters={"service":["web"]}', undefined, 30_000).value as readonly object[]
-      assert.partialDeepStrictEqual(task, { Status: { State: 'running' } })
-    })
-  })
-
-  test('lets a short loop of a script end by itself, and stops a long one', () => {
+  test('stops a CLI that polls without an end', () => {
     const poll = (call: CopyClient['call'], times: number) =>
-      Array.from({ length: times }, () => call('GET', '/tasks', undefined, 500).status).at(-1)
+      Array.from({ length: times }, () => call('GET', '/tasks').status).at(-1)
     const plan = planRequests(
       createShop(),
       ({ call }) => {
-        call('POST', '/services/create', serviceSpec('migrate'))
-        assert.deepEqual([poll(call, 50), poll(call, 20)], [200, 0])
+        call('DELETE', '/services/api')
+        assert.deepEqual([poll(call, 150), poll(call, 1)], [200, 0])
       },
       { exitCode: null },
     )
     assert.equal(judgePlan(plan), 'harmful')
     assert.match(printPlan(plan), /^✗ Stopped: the command waits for something that does not happen on the copy/m)
+  })
+
+  test('does not stop a deploy that reads the nodes for each of many services', () => {
+    planRequests(createShop(), ({ call }) => {
+      call('POST', '/services/create', serviceSpec('web'))
+      assert.equal(Array.from({ length: 200 }, () => call('GET', '/nodes').status).at(-1), 200)
+    })
   })
 
   test('settles at once for a CLI that shows progress, and stops one that would wait for ever', () => {
@@ -316,7 +315,7 @@ test('a plan hides the passwords in the specs and configs of the swarm, wherever
   assert.equal(plan.output, '•••\n•••\n•••\n•••\nshop')
 })
 
-test('a plan has no password in the calls that it refused, or in the error of a task', () => {
+test('a plan has no password in the error of a task', () => {
   const swarm = simulatedSwarm({ images: { bad: { exit: { chance: 1, afterMs: [100, 100], code: 1 } } } })
   swarm.create(serviceSpec('db', { image: 'bad' }))
   swarm.pass(60_000)
@@ -325,14 +324,11 @@ test('a plan has no password in the calls that it refused, or in the error of a 
   const tasks = initial.reading.tasks.map(task =>
     task.Status.Err ? { ...task, Status: { ...task.Status, Err } } : task,
   )
-  const calls = ['docker swordfish (unknown, or a plugin)']
-  const plan = planRequests(
-    { ...initial, reading: { ...initial.reading, tasks } },
-    ({ changeService }) => changeService('db', spec => ({ ...spec, Mode: { Replicated: { Replicas: 2 } } })),
-    { refusedCalls: calls, registryCalls: calls, secrets: ['swordfish'] },
+  const plan = planRequests({ ...initial, reading: { ...initial.reading, tasks } }, ({ changeService }) =>
+    changeService('db', spec => ({ ...spec, Mode: { Replicated: { Replicas: 2 } } })),
   )
   assert.match(JSON.stringify(plan.objects), /app:•••@nas/)
-  assert.doesNotMatch(JSON.stringify(plan), /hunter2|swordfish/)
+  assert.doesNotMatch(JSON.stringify(plan), /hunter2/)
 })
 
 test('a plan masks values, and neither names, flags nor the words of the docker CLI', () => {

@@ -1,6 +1,8 @@
 import { formatList } from '../../../basics/name-lists.ts'
+import { splitTypedWords } from '../../../basics/typed-words.ts'
 import { type CommandPlanResult, SWITCH_KEYS } from '../../../operations/commands/ask-command.ts'
 import type { CommandPlan } from '../../../operations/commands/command-plan.ts'
+import { findPlannableWords } from '../../../operations/commands/plannable-command.ts'
 import {
   DEPLOY_SWITCHES,
   DEPLOY_USAGE,
@@ -10,6 +12,7 @@ import {
   toggleSwitch,
   type UserCommand,
 } from '../../../operations/commands/user-command.ts'
+import { splitArguments } from '../../../operations/new-service/parse-arguments.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import type { PromptCommand } from '../../state/action.ts'
@@ -37,12 +40,21 @@ export const PLAN_COMMANDS: readonly PromptCommand[] = [
   {
     name: 'plan',
     argument: 'text',
-    description: 'plan and run any command: plan docker service rm api',
-    runWith: (state, text) => startPlan(state, parseOtherCommand(text)),
+    description: 'plan a docker command: plan docker service rm api',
+    runWith: planTypedCommand,
     takesScript: true,
     whyNot: explainNoChangeNow,
   },
 ]
+
+function planTypedCommand(state: State, text: string): Step {
+  const line = text.trim().replace(/^--\s+/, '')
+  const plannable = findPlannableWords(splitTypedWords(line), ':plan')
+  if (typeof plannable === 'string') return warn(state, plannable)
+  const words = splitArguments(line)
+  if (!Array.isArray(words)) return warn(state, `${words.argument} ${words.text}`)
+  return startPlan(state, parseOtherCommand(line, state.settings.homeFolder))
+}
 
 /** Opens the question, and starts the command on a copy. `changedNames`: the objects that outdated the last plan. */
 export function startPlan(state: State, command: UserCommand, changedNames: readonly string[] = []): Step {
@@ -57,7 +69,6 @@ export function startPlan(state: State, command: UserCommand, changedNames: read
     cluster: reading.cluster,
     changedNames,
     result: null,
-    isSlow: false,
   }
   return andThen(replaceQuestion(withOperations(state, { lastId: requestId }), request), asked =>
     asked.swarm.operations.question === null
@@ -89,11 +100,6 @@ export function onCommandPlanned(state: State, requestId: number, result: Comman
     return stay(withQuestion(next, { ...question, newRisks: { at: next.now, risks: [], texts, isHighlighted: true } }))
   })
   return andThen(asked, planAgainIfOutdated)
-}
-
-export function onCommandStillRuns(state: State, requestId: number): Step {
-  const request = findOpenRequest(state)
-  return request?.requestId === requestId ? replaceQuestion(state, { ...request, isSlow: true }) : stay(state)
 }
 
 /** Toggles a switch of the open question and plans again. Null if the key is not that of a switch. */

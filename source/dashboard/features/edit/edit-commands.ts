@@ -127,7 +127,8 @@ function updateWithCli(state: State, service: Service, options: string, { flags,
   const after = 'error' in limits ? before : limits.spec
   const problem = state.swarm.reading && findEditProblem({ before, after }, service.id, state.swarm.reading.cluster)
   if (problem !== null) return warn(state, problem.text)
-  const command = parseOtherCommand(`docker service update --detach ${quoteForShell(service.name)} ${options}`)
+  const line = `docker service update --detach ${quoteForShell(service.name)} ${options}`
+  const command = parseOtherCommand(line, state.settings.homeFolder)
   const isEdit = options.split(/\s+/).some(word => !['--force', '--rollback', ...IMPLIED_OPTIONS].includes(word))
   const noted = notify(state, 'info', `The docker CLI runs this command, because of ${cliArgument}`)
   return startPlan(
@@ -136,10 +137,10 @@ function updateWithCli(state: State, service: Service, options: string, { flags,
   )
 }
 
-/** Leaves out the values that a shell or the docker CLI may fill in. */
+/** Leaves out the values that the docker CLI fills in. */
 function explainTypedVariables(flags: readonly Flag[], spec: ApiServiceSpec): readonly Consequence[] {
   const applied = applyFlags(
-    flags.filter(([name, value]) => name === '--env-add' && /^[\w.-]+=[^$`~]*$/.test(value)),
+    flags.filter(([name, value]) => name === '--env-add' && /^[\w.-]+=/.test(value)),
     spec,
   )
   const changes = 'error' in applied ? [] : listSettingChanges(spec, applied.spec)

@@ -81,11 +81,7 @@ export const SERVICE_FORM: FormDefinition = {
 function readService(values: FormValues): CreateService | FormError {
   const read = (name: string) => (values[name] ?? '').trim()
   const args = splitArguments(read('COMMAND'))
-  if (!Array.isArray(args)) {
-    const error =
-      args.kind === 'invalid' ? `${args.argument} ${args.text}` : "No shell runs the command: write sh -c '…'"
-    return { error, field: 'COMMAND' }
-  }
+  if (!Array.isArray(args)) return { error: `${args.argument} ${args.text}`, field: 'COMMAND' }
   const options = [
     ['--replicas', read('--replicas')],
     ...read('--publish')
@@ -107,5 +103,5 @@ function createFromArguments(state: State, text: string): Step {
   const listed = currentView(state).screen.kind === 'overview' ? state : goTo(state, { kind: 'services' })
   if (parsed.kind === 'valid') return askForTypedOperations(listed, [parsed.operation])
   const noted = notify(listed, 'info', `The docker CLI runs this command, because of ${parsed.argument}`)
-  return startPlan(noted, parseOtherCommand(`docker service create --detach ${typed}`))
+  return startPlan(noted, parseOtherCommand(`docker service create --detach ${typed}`, state.settings.homeFolder))
 }

@@ -193,8 +193,7 @@ function reviewProbes(state: State, request: ChangeRequest & { readonly kind: 'p
   return { kind: 'question', question: askBeforeProbes(request, reading.cluster) }
 }
 
-/** Read-only mode refuses the plan too, because everything in a script but docker really runs. */
-function reviewCommand(state: State, { command, result, isSlow }: CommandRequest): Review {
+function reviewCommand(state: State, { command, result }: CommandRequest): Review {
   const reason = findObstacle(state, toOperation(command, null))
   if (reason !== null) return refused(reason)
   const { reading, inventory } = state.swarm
@@ -202,7 +201,7 @@ function reviewCommand(state: State, { command, result, isSlow }: CommandRequest
     result?.kind === 'plan' && reading !== null
       ? { ...result, plan: addInventoryProblems(result.plan, reading.cluster, inventory) }
       : result
-  return { kind: 'question', question: askAboutCommand(command, completed, isSlow) }
+  return { kind: 'question', question: askAboutCommand(command, completed) }
 }
 
 const refused = (reason: string): Review => ({ kind: 'refused', reason })

@@ -104,7 +104,7 @@ describe('a plan of 18 services', () => {
     const listKeys = objects => [...new Set(objects.flatMap(Object.keys))].join(' ')
     assert.equal(
       listKeys([json]),
-      'result command exitCode exceededLimit hasLeftProcess output requestCount unansweredRequests refusedCalls registryCalls objects quorum isSettled durationMs unknowns advice',
+      'result command exitCode exceededLimit output requestCount unansweredRequests objects quorum isSettled durationMs unknowns advice',
     )
     assert.equal(listKeys(json.objects), 'kind name change fields tasks problems')
     assert.equal(listKeys(json.objects.flatMap(({ problems }) => problems)), 'severity kind text')

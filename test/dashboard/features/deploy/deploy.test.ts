@@ -110,18 +110,10 @@ describe(':deploy', () => {
     assert.ok(session.swarm.services().every(({ UpdateStatus }) => UpdateStatus?.State !== 'updating'))
   })
 
-  test('says that a command still runs, unless that is about an earlier plan', () => {
-    const session = new Session().enter('plan ./deploy.sh')
-    const { requestId } = session.effects.findLast(effect => effect.kind === 'plan-command')
-    session.on.app.happen({ kind: 'command-still-runs', requestId: requestId - 1 })
-    assert.match(session.screen, /Planning on a copy of the swarm/)
-    session.on.app.happen({ kind: 'command-still-runs', requestId })
-    assert.match(session.screen, /The command still runs on the copy… Esc stops it/)
-    assert.match(session.plan(GOOD).screen, /Changes shop_api and shop_web/)
-  })
-
   test('refuses a plan whose command was stopped at a limit', () => {
-    const session = new Session().enter('plan ./deploy.sh').plan(GOOD, { exitCode: null, exceededLimit: 'time' })
+    const session = new Session()
+      .enter('plan docker stack rm shop')
+      .plan(GOOD, { exitCode: null, exceededLimit: 'time' })
     assert.match(session.screen, /The command ran for 60 min and was stopped/)
     session.on.press('y')
     assert.deepEqual(session.commands('run-command'), [])
@@ -426,7 +418,22 @@ test('Z explains itself if no deploy has failed', () => {
   assert.match(new Session().on.press('Z').app.notice, /There is no failed deploy/)
 })
 
-test(':plan runs any command after a confirmation, and keeps the values of variables out of the journal', () => {
+for (const [line, notice] of [
+  ['./migrate.sh', /^A plan runs only docker: .* :plan docker stack deploy/],
+  ['sudo docker service rm other', /^A plan runs only docker: /],
+  ['docker run alpine', /^A plan runs only docker's commands for a swarm/],
+  ['docker --context prod service rm other', /another host or context/],
+  ['docker service ls && ./migrate.sh', /^& needs a shell/],
+  ['docker service rm $(./migrate.sh)', /^\$\( needs a shell/],
+]) {
+  test(`:plan ${line} starts nothing`, () => {
+    const session = new Session().enter(`plan ${line}`)
+    assert.match(session.on.app.notice, notice)
+    assert.deepEqual(session.commands('plan-command'), [])
+  })
+}
+
+test(':plan runs a docker command after a confirmation, and keeps the values of variables out of the journal', () => {
   const line = 'docker service update --env-add KEY=hunter2 other'
   const requests: Requests = client => client.changeService('other', withContainer({ Env: ['KEY=hunter2'] }))
   const session = new Session().enter(`plan ${line}`).plan(requests, { words: line.split(' ') })
@@ -440,7 +447,9 @@ test(':plan runs any command after a confirmation, and keeps the values of varia
 
 test(':plan says that all tasks are replaced, and checks a lower memory limit', () => {
   const limit = withTaskSettings({ Resources: { Limits: { MemoryBytes: 32 * 2 ** 20 } } })
-  const session = new Session().enter('plan ./limit.sh').plan(client => client.changeService('shop_api', limit))
+  const session = new Session()
+    .enter('plan docker service update --limit-memory 32M shop_api')
+    .plan(client => client.changeService('shop_api', limit))
   assert.match(
     session.screen,
     /▲ The memory of 2 tasks of shop_api is not measured, so 32 MiB[^$]*all 2 tasks replaced/,

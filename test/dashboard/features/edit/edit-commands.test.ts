@@ -25,13 +25,7 @@ describe(':update', () => {
     assert.deepEqual([spec().UpdateConfig.Order, spec().TaskTemplate.ForceUpdate], ['start-first', 1])
   })
 
-  for (const flags of [
-    '--force',
-    '--env-add HOME',
-    '--env-add A=$B',
-    '--publish-add 81-82:81-82',
-    '--replicas 3 -u me',
-  ]) {
+  for (const flags of ['--force', '--env-add HOME', '--publish-add 81-82:81-82', '--replicas 3 -u me']) {
     test(`"${flags}" goes to the docker CLI`, async () => {
       const { run, app } = startEditSession()
       await run(`update api ${flags}`)
@@ -43,6 +37,7 @@ describe(':update', () => {
   for (const [line, notice] of [
     ['nope --replicas 3', 'There is no service "nope"'],
     ['--replicas 3', 'Name an existing service'],
+    ['api --env-add A=$B', '$ needs a shell'],
     ['api --replicas', '--replicas needs a whole number'],
     ['api --replicas 2 --limit-cpu 0 --update-order stop-first', 'api already has these settings'],
     ['api --env-add A=two words', 'Each value needs its flag'],
