@@ -82,7 +82,7 @@ jobs:
           [ -z "$NPM_TOKEN" ] || npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
           if npm stage publish ./swarmtop-*.tgz --provenance --access public 2>&1 | tee npm.log; then
             echo "::notice::$GITHUB_REF_NAME is staged. Approve it at npmjs.com, under Staged Packages."
-          elif grep -Eq 'previously (published|staged) version' npm.log; then
+          elif grep -Eiq 'cannot (publish over|stage)( the)? previously (published|staged) version' npm.log; then
             echo "::warning::npm already has $GITHUB_REF_NAME. To replace a staged version, reject it and run this job again."
           else
             exit 1

@@ -1,6 +1,7 @@
 import '../basics/polyfills.ts'
 import packageJson from '../../package.json' with { type: 'json' }
-import { EXIT_OK, EXIT_USAGE } from '../basics/exit-codes.ts'
+import { EXIT_OK, EXIT_OUTPUT, EXIT_USAGE } from '../basics/exit-codes.ts'
+import { explainFileError } from '../files/file-error.ts'
 import { exitAfterResult, exitOnSignals } from '../process/exit-process.ts'
 import { failCommand } from '../process/messages.ts'
 import { exitOnCrash } from '../process/report-crash.ts'
@@ -11,7 +12,7 @@ import type { ParsedCommand } from './parser/parsed-command.ts'
 /** Runs the command and sets the exit code. Modules that only some commands need are loaded by these commands. */
 export async function main(arguments_: readonly string[], start: Start): Promise<void> {
   process.on('uncaughtException', exitOnCrash)
-  process.stdout.on('error', ignoreBrokenPipe)
+  process.stdout.on('error', onOutputError)
   const command = readCommandLine(arguments_, process.env)
   process.exitCode = await runCommand(command, start)
   if (command.kind !== 'watch') exitAfterResult()
@@ -59,9 +60,10 @@ function printResult(text: string): number {
 }
 
 /**
- * `swarmtop status | head` closes the pipe early, which is not an error. The dashboard handles errors of a terminal
- * itself.
+ * Ends the program if its output is lost, as on a full disk. `swarmtop status | head` closes the pipe early, which is
+ * not an error. The dashboard handles errors of a terminal itself.
  */
-function ignoreBrokenPipe(error: NodeJS.ErrnoException): void {
-  if (error.code !== 'EPIPE' && !process.stdout.isTTY) throw error
+function onOutputError(error: NodeJS.ErrnoException): void {
+  if (error.code === 'EPIPE' || process.stdout.isTTY) return
+  process.exit(failCommand(`Can't write the output: ${explainFileError(error)}`, EXIT_OUTPUT))
 }

@@ -30,8 +30,13 @@ export type Options = {
   readonly work?: WorkSettings
 }
 
-/** `sizeBytes`: limit for all segments together. */
-export type RecordOptions = { readonly file: string; readonly sizeBytes: number }
+export type RecordOptions = {
+  readonly file: string
+  /** The limit for all segments together. */
+  readonly sizeBytes: number
+  /** True if the limit is only the default, which must not shorten a larger recording. */
+  readonly canRaiseSize: boolean
+}
 
 /** Limits for frames that no key press caused. */
 export type FrameLimits = {

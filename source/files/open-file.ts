@@ -58,3 +58,11 @@ const POLL_BYTES = 8 * 1024
 const openDescriptor = promisify<string, number, number>(open)
 const readStatus = promisify(fstat)
 const CHUNK_BYTES = 256 * 1024
+
+/** Reads the start of a file, to see what kind it is. Empty if the file can't be read. */
+export async function readFirstChunk(file: string): Promise<Buffer> {
+  try {
+    for await (const chunk of await openFile(file)) return chunk
+  } catch {}
+  return Buffer.alloc(0)
+}

@@ -22,7 +22,8 @@ type OpenedChain = { readonly ok: true; readonly chain: SegmentChain } | { reado
  */
 export class SegmentChain {
   readonly #file: string
-  readonly #sizeBytes: number
+  /** The limit for all segments together. */
+  readonly sizeBytes: number
   readonly #openFile: OpenFile
   /** The sizes of the older segments in bytes, from FILE.1 on. */
   #older: readonly number[]
@@ -31,6 +32,7 @@ export class SegmentChain {
   #openingBytes = 0
   /** True if this run has created FILE. `close` deletes it if it is still empty. */
   #isNew = false
+  #deletedBytes = 0
 
   private constructor(
     options: { readonly file: string; readonly sizeBytes: number; readonly openFile: OpenFile },
@@ -38,7 +40,7 @@ export class SegmentChain {
     current: SegmentWriter | null,
   ) {
     this.#file = options.file
-    this.#sizeBytes = options.sizeBytes
+    this.sizeBytes = options.sizeBytes
     this.#openFile = options.openFile
     this.#older = older
     this.#current = current
@@ -47,11 +49,13 @@ export class SegmentChain {
   /**
    * Opens a new recording, or an existing one to continue it. An incomplete last line is removed. A compressed file
    * that is cut off or large is not continued: a new segment is started instead. No file is changed before all are
-   * inspected. `owner`: the required user ID of the files. Rejects with the system's error.
+   * inspected. `owner`: the required user ID of the files. `canRaiseSize`: the limit grows until the existing
+   * segments fit. Rejects with the system's error.
    */
   static async open(options: {
     readonly file: string
     readonly sizeBytes: number
+    readonly canRaiseSize?: boolean
     readonly owner: number
     readonly openFile?: OpenFile
   }): Promise<OpenedChain> {
@@ -75,7 +79,9 @@ export class SegmentChain {
       if (age !== older.length + 1) await rename(segmentName(file, age), segmentName(file, older.length + 1))
       older.push(found.kind === 'segment' ? found.bytes : 0)
     }
-    const settings = { ...options, openFile }
+    const currentBytes = current.kind === 'segment' ? current.bytes : 0
+    const sizeBytes = options.canRaiseSize ? raiseLimit(options.sizeBytes, sum(older), currentBytes) : options.sizeBytes
+    const settings = { file, sizeBytes, openFile }
     const isCompressed = isCompressedName(file)
     const canContinue =
       current.kind === 'segment' && current.isCompressed === isCompressed && current.keptBytes !== null
@@ -95,9 +101,14 @@ export class SegmentChain {
     return { ok: true, chain }
   }
 
+  /** The size of the old segments that this run has deleted. */
+  get deletedBytes(): number {
+    return this.#deletedBytes
+  }
+
   /** True if the next lines should start a new segment. */
   get isFull(): boolean {
-    const limit = Math.max(this.#sizeBytes / SEGMENTS_PER_RECORDING, 2 * this.#openingBytes)
+    const limit = Math.max(this.sizeBytes / SEGMENTS_PER_RECORDING, 2 * this.#openingBytes)
     return this.#current === null || this.#current.sizeBytes() >= limit
   }
 
@@ -150,20 +161,31 @@ export class SegmentChain {
   async #dropOldest(): Promise<void> {
     const current = Math.max(
       this.#current?.sizeBytes() ?? 0,
-      this.#sizeBytes / SEGMENTS_PER_RECORDING,
+      this.sizeBytes / SEGMENTS_PER_RECORDING,
       2 * this.#openingBytes,
     )
     while (
       this.#older.length >= MAX_SEGMENTS ||
-      (this.#older.length > 0 && sum(this.#older) + current > this.#sizeBytes)
+      (this.#older.length > 0 && sum(this.#older) + current > this.sizeBytes)
     ) {
       await rm(segmentName(this.#file, this.#older.length), { force: true })
+      this.#deletedBytes += this.#older.at(-1) ?? 0
       this.#older = this.#older.slice(0, -1)
     }
   }
 }
 
 const SEGMENTS_PER_RECORDING = 8
+
+/**
+ * Doubles a limit until the finished segments fit beside a whole new one. A recording that has reached such a limit
+ * gets the same one again, so restarts do not make it grow.
+ */
+function raiseLimit(sizeBytes: number, olderBytes: number, currentBytes: number): number {
+  const segmentBytes = sizeBytes / SEGMENTS_PER_RECORDING
+  const finishedBytes = olderBytes + (currentBytes >= segmentBytes ? currentBytes : 0)
+  return finishedBytes + segmentBytes <= sizeBytes ? sizeBytes : raiseLimit(2 * sizeBytes, olderBytes, currentBytes)
+}
 
 async function openNew(name: string, openFile: OpenFile): Promise<FileHandle> {
   const handle = await openFile(name, 'wx', 0o600)

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { assertNever } from '../../basics/assert-never.ts'
 import { suggestWord } from '../../basics/text.ts'
-import { DAY_MS, HOUR_MS, SECOND_MS } from '../../basics/time-units.ts'
+import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
 import type { SimulationOptions, SourceOptions } from '../../connections/find-source.ts'
 import type { GivenOptions, RecordOptions } from '../../dashboard/options.ts'
 import { MAX_ELECTION_MS } from '../../dashboard/state/lost-quorum.ts'
@@ -241,8 +241,8 @@ const WATCH_INTERVAL_MS = 5000
 function readWatch(flags: Flags, options: GivenOptions): ParsedCommand {
   const { onTrouble: command = null, heartbeat = null } = flags
   const forMs = readDuration('--for', flags.for, { defaultMs: 30_000, minMs: 0, maxMs: DAY_MS })
-  const retryMs = readDuration('--retry', flags.retry, { defaultMs: 0, minMs: SECOND_MS, maxMs: DAY_MS })
-  if (retryMs > 0 && command === null) throw new UsageError(explainUse('retry'))
+  const retryMs = readDuration('--retry', flags.retry, { defaultMs: DAY_MS, minMs: 0, maxMs: DAY_MS })
+  if (flags.retry !== undefined && command === null) throw new UsageError(explainUse('retry'))
   return { kind: 'watch', command, forMs, retryMs, heartbeat, options }
 }
 
@@ -324,7 +324,8 @@ function readRecord(flags: Flags): RecordOptions | null {
     max: 65_536,
     unit: 'MiB',
   })
-  if (file !== null) return { file, sizeBytes: Math.round((sizeMib ?? DEFAULT_RECORD_MIB) * 1024 * 1024) }
+  const sizeBytes = Math.round((sizeMib ?? DEFAULT_RECORD_MIB) * 1024 * 1024)
+  if (file !== null) return { file, sizeBytes, canRaiseSize: sizeMib === null }
   if (sizeMib !== null) throw new UsageError(explainUse('recordSize'))
   return null
 }

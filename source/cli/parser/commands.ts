@@ -97,13 +97,13 @@ export const COMMANDS = {
   watch: {
     forms: [
       {
-        usage: '[--on-trouble COMMAND] [--retry 24h] [--for 30s]',
+        usage: '[--on-trouble COMMAND] [--for 30s]',
         help: 'print a line when a problem has lasted 30 s and when it ends; COMMAND receives the problem as JSON on standard input',
       },
     ],
     summary: 'report problems, for example by mail',
     operands: [],
-    example: "swarmtop watch --on-trouble 'mail -s swarm ops@example.com' --retry 24h",
+    example: "swarmtop watch --on-trouble 'mail -s swarm ops@example.com'",
     page: 'scripts',
   },
   plan: {

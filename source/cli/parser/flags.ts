@@ -85,7 +85,7 @@ export const FLAGS = {
     commands: ['dashboard'],
     needs: '--record',
     example: 'swarmtop --record night.jsonl --record-size 64',
-    help: 'size limit of a recording, 1 to 65536 (default 64); the oldest part is deleted',
+    help: 'size limit of a recording, 1 to 65536 (default 64, or more if it is larger already); the oldest part is deleted',
     summary: 'size limit of a recording',
   },
   cast: {
@@ -175,9 +175,9 @@ export const FLAGS = {
     value: 'TIME',
     commands: ['watch'],
     needs: 'watch --on-trouble',
-    example: 'swarmtop watch --on-trouble COMMAND --retry 24h',
-    valueHint: 'a duration, as in --retry 24h',
-    help: 'repeat a failed --on-trouble command for this long, 1s to 24h',
+    example: 'swarmtop watch --on-trouble COMMAND --retry 1h',
+    valueHint: 'a duration, as in --retry 1h',
+    help: 'repeat a failed --on-trouble command for this long, 0 to 24h (default 24h); 0 sends each alert once',
     summary: 'repeat a failed command for this long',
   },
   heartbeat: {

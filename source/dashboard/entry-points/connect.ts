@@ -146,6 +146,7 @@ export function connect(options: {
     onFirstFrame: history.start,
     onMemoryShort,
     close,
+    countDeletedBytes: () => recorder?.deletedBytes ?? 0,
   }
 }
 

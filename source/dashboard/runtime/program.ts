@@ -122,5 +122,7 @@ export type Connection = {
   readonly onFirstFrame: () => Promise<void>
   /** Call this when memory is short. It drops the oldest part of the history. */
   readonly onMemoryShort: () => void
+  /** The size of the old parts of the recording that this run has deleted. */
+  readonly countDeletedBytes?: () => number
   readonly close: () => Promise<void>
 }

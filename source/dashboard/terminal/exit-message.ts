@@ -1,3 +1,4 @@
+import { formatMemory } from '../../basics/amounts.ts'
 import { formatDuration } from '../../basics/durations.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
@@ -19,6 +20,12 @@ export function explainRecordings(
   const isEmpty = recording.startedAt === null && reading === null
   if (isEmpty) return [...errors, `${explainEmptyRecording(recording)}: no swarm answered`]
   return [...errors, exists(recording.file) ? explainReplay(recording, now) : explainMissingFile(recording)]
+}
+
+/** The message for a recording whose oldest parts were deleted in this run. */
+export function explainDeletion({ settings: { recording } }: State, deletedBytes: number): string | null {
+  if (recording === undefined || deletedBytes === 0) return null
+  return `deleted the oldest ${formatMemory(deletedBytes)} of ${recording.file} at its size limit. To keep more, raise --record-size`
 }
 
 /**

@@ -19,7 +19,7 @@ import type { Connection, Listener, Program } from '../runtime/program.ts'
 import { explainFailure } from '../state/explain-failure.ts'
 import { liveStateOf } from '../state/live-state.ts'
 import type { State } from '../state/state.ts'
-import { explainMaintenance, explainRecordings } from './exit-message.ts'
+import { explainDeletion, explainMaintenance, explainRecordings } from './exit-message.ts'
 import type { ExternalPrograms } from './external-program.ts'
 import { waitForFirstReading } from './first-reading.ts'
 import { showDashboard } from './live-dashboard.tsx'
@@ -131,7 +131,12 @@ export async function runDashboard(
     disableBlockingWrites(process.stderr)
     process.exit(EXIT_OUTPUT)
   }
-  const exitCode = printExitMessages(liveStateOf(program.state()), crash, castError)
+  const exitCode = printExitMessages(
+    liveStateOf(program.state()),
+    crash,
+    castError,
+    connection.countDeletedBytes?.() ?? 0,
+  )
   if (backgroundSignal !== null) exitBySignal(backgroundSignal)
   return exitCode
 }
@@ -195,7 +200,7 @@ function handleSignals(
 }
 
 /** Prints the last messages on the restored screen and returns the exit code. */
-function printExitMessages(state: State, crash: unknown, castError: string | null): number {
+function printExitMessages(state: State, crash: unknown, castError: string | null, deletedBytes: number): number {
   if (crash !== null) {
     process.stderr.write(explainCrash(crash))
     return EXIT_CRASHED
@@ -205,9 +210,12 @@ function printExitMessages(state: State, crash: unknown, castError: string | nul
     const status = phase === 'sent' ? 'no answer yet, so check if this was done' : 'still running'
     printMessage(`${status}: ${toPrintableCommand(command, false)}`)
   }
-  const maintenance = explainMaintenance(state)
-  const texts = [...(maintenance === null ? [] : [maintenance]), ...explainRecordings(state, castError, existsSync)]
-  for (const text of texts) printMessage(text)
+  const texts = [
+    explainMaintenance(state),
+    ...explainRecordings(state, castError, existsSync),
+    explainDeletion(state, deletedBytes),
+  ]
+  for (const text of texts) if (text !== null) printMessage(text)
   const { link } = state.swarm.polling
   if (state.past !== null || state.swarm.reading !== null || link.kind !== 'failed') return EXIT_OK
   return failCommand(explainFailure(state, link.problem), EXIT_NO_READING)

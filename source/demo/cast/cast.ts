@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { isJsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
 import { createLightCastTheme } from '../picture/palette.ts'
@@ -48,6 +49,16 @@ export function formatCastHeader({ columns, rows, title, isLight, startedAt }: C
     ...(isLight ? { theme: createLightCastTheme() } : {}),
   }
   return `${JSON.stringify(header)}\n`
+}
+
+/** Whether `formatCast` has written the file with this first line. A cast of a real terminal has its time in the header. */
+export function isRenderedHeader(line: string): boolean {
+  const header = parseJsonOrNull(line)
+  return (
+    isJsonObject(header) &&
+    header.timestamp === undefined &&
+    /^swarmtop (?:--simulate|replay) /.test(String(header.title))
+  )
 }
 
 /** Formats a line after the header: the seconds since the start, the code of the event, and its data. */

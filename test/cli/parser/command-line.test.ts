@@ -75,7 +75,8 @@ describe('a command line', () => {
   test('sets the retries and the heartbeat of watch', () => {
     const { retryMs, heartbeat } = read('watch --on-trouble page --retry 15m --heartbeat ping')
     assert.deepEqual([retryMs, heartbeat], [900_000, 'ping'])
-    assert.deepEqual([read('watch').retryMs, read('watch').heartbeat], [0, null])
+    assert.deepEqual([read('watch').retryMs, read('watch').heartbeat], [86_400_000, null])
+    assert.equal(read('watch --on-trouble page --retry 0').retryMs, 0)
   })
 
   test('sets the seed and the speed of a simulation', () => {
@@ -114,8 +115,16 @@ describe('a command line', () => {
       const command = read(line)
       return command.kind === 'dashboard' && command.options.record
     }
-    assert.deepEqual(record('--record night.jsonl'), { file: 'night.jsonl', sizeBytes: 64 * 1024 * 1024 })
-    assert.deepEqual(record('--record n --record-size 1.5'), { file: 'n', sizeBytes: 1.5 * 1024 * 1024 })
+    assert.deepEqual(record('--record night.jsonl'), {
+      file: 'night.jsonl',
+      sizeBytes: 64 * 1024 * 1024,
+      canRaiseSize: true,
+    })
+    assert.deepEqual(record('--record n --record-size 1.5'), {
+      file: 'n',
+      sizeBytes: 1.5 * 1024 * 1024,
+      canRaiseSize: false,
+    })
   })
 
   test('limits the bytes per second, also for a replay', () => {
@@ -210,10 +219,9 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['--on-trouble page', '--on-trouble only works with watch: swarmtop watch --on-trouble COMMAND'],
     ['status --for 5m', '--for only works with watch: swarmtop watch --for 5m'],
     ['watch --on-trouble=', "--on-trouble needs a command, as in --on-trouble 'mail -s swarm ops@example.com'"],
-    ['watch --retry 5m', '--retry only works with watch --on-trouble: swarmtop watch --on-trouble COMMAND --retry 24h'],
-    ['watch --on-trouble page --retry', '--retry needs a duration, as in --retry 24h'],
-    ['watch --on-trouble page --retry 0', '--retry must be a duration from 1s to 24h, like 30s or 1m30s, not "0"'],
-    ['watch --on-trouble page --retry 2d', '--retry must be a duration from 1s to 24h, like 30s or 1m30s, not "2d"'],
+    ['watch --retry 5m', '--retry only works with watch --on-trouble: swarmtop watch --on-trouble COMMAND --retry 1h'],
+    ['watch --on-trouble page --retry', '--retry needs a duration, as in --retry 1h'],
+    ['watch --on-trouble page --retry 2d', '--retry must be a duration from 0s to 24h, like 30s or 1m30s, not "2d"'],
     ['watch --heartbeat=', "--heartbeat needs a command, as in --heartbeat 'curl -fsS --max-time 10 URL'"],
     ['status --heartbeat ping', '--heartbeat only works with watch: swarmtop watch --heartbeat COMMAND'],
     ['watch --for soon', '--for must be a duration from 0s to 24h, like 30s or 1m30s, not "soon"'],

@@ -362,3 +362,22 @@ describe('swarmtop render', () => {
     assert.equal(terminal.screen(), '')
   })
 })
+
+test('render replaces its own cast and a text, and never the cast of a terminal', async t => {
+  const own = temporaryFolder(t)
+  const [cast, text, tape] = ['incident.cast', 'last.txt', 'a.tape'].map(name => join(own, name))
+  writeFileSync(tape, `Output ${text}\nOutput ${cast}\nSleep 100ms`)
+  const render = (...flags) => swarmtop(['render', tape, ...flags]).run()
+  for (const header of [{ timestamp: 1, title: 'swarmtop' }, { title: 'outage' }]) {
+    const recorded = `${JSON.stringify({ version: 2, width: 80, height: 24, ...header })}\n[0,"o","x"]\n`
+    writeFileSync(cast, recorded)
+    const { code, error } = await render(...(header.timestamp ? [] : ['--output', cast]))
+    assert.equal(
+      error,
+      `swarmtop: Can't write ${cast}: it exists, and render has not written it; choose another name\n`,
+    )
+    assert.deepEqual([code, readFileSync(cast, 'utf8')], [66, recorded])
+  }
+  rmSync(cast)
+  assert.deepEqual([(await render()).code, (await render()).code], [0, 0])
+})

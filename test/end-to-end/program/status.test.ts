@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { text } from 'node:stream/consumers'
 import { test } from 'node:test'
 import { swarmtop } from '../../helpers/built-program.ts'
+import { needsLinux } from '../../helpers/process/needs-linux.ts'
 import { MANAGER, type Reply, refusal, startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 import { servedWorld } from '../../helpers/servers/served-world.ts'
 import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
@@ -71,3 +74,11 @@ test('status on a simulated swarm without a majority does not wait', async conte
   assert.deepEqual([code, error], [2, ''])
   assert.match(out, /2 of its 3 managers must be up and connected/)
 })
+
+for (const args of [['status', '--simulate'], ['what-if', '--simulate', 'home-lab'], ['--help']]) {
+  test(`${args[0]} says that the disk is full`, needsLinux('/dev/full'), async t => {
+    const child = swarmtop(args).spawn(t, '/dev/full')
+    const [error, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')])
+    assert.deepEqual([error, code], ["swarmtop: Can't write the output: the disk is full\n", 74])
+  })
+}

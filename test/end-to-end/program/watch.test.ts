@@ -47,7 +47,7 @@ test('a time in place of a command gets a warning, and watch goes on', async con
   await terminal.waitForScreen('begin critical')
 })
 
-test('a failed command runs once and suggests --retry, and with that flag it is repeated', async context => {
+test('a failed command is repeated, and runs once with --retry 0', async context => {
   const folder = temporaryFolder(context)
   const watch = (command: string, ...flags: string[]) =>
     swarmtop([
@@ -66,12 +66,12 @@ test('a failed command runs once and suggests --retry, and with that flag it is 
     return lines.slice(1)
   }
   const [single, repeated] = await Promise.all([
-    readUntil(watch('exit 7'), /exit code/),
-    readUntil(watch(`mkdir ${folder}/tried 2>&- && exit 7; echo "$SWARMTOP_SUMMARY"`, '--retry', '1m'), /attempt/),
+    readUntil(watch('exit 7', '--retry', '0'), /exit code/),
+    readUntil(watch(`mkdir ${folder}/tried 2>&- && exit 7; echo "$SWARMTOP_SUMMARY"`), /attempt/),
   ])
   const subject = 'swarmtop: The command for "engine" (begin)'
-  assert.deepEqual(single, [`${subject} failed with exit code 7. To repeat failed commands, add --retry 24h`])
-  assert.equal(repeated[0], `${subject} failed with exit code 7. It is repeated for up to 1 min`)
+  assert.deepEqual(single, [`${subject} failed with exit code 7. With --retry 0, it is not repeated`])
+  assert.equal(repeated[0], `${subject} failed with exit code 7. It is repeated for up to 24 h`)
   assert.match(repeated[1], /^critical \[swarm \S+\] No data\. There is no Docker socket at /)
   assert.deepEqual(repeated.slice(2), [`${subject} succeeded at attempt 2`])
 })

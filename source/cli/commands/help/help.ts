@@ -79,7 +79,7 @@ export const COMMON_EXIT_CODES: ExitCodes = {
     [EXIT_INPUT, 'error in the configuration or in a file'],
     [EXIT_UNSUPPORTED_SYSTEM, 'Node is too old'],
     [EXIT_CRASHED, 'swarmtop crashed'],
-    [EXIT_OUTPUT, 'writing to the terminal failed'],
+    [EXIT_OUTPUT, 'writing the output failed'],
     [EXIT_SIGINT, 'ended by Ctrl+C (the dashboard and simulate: 0)'],
   ],
 }

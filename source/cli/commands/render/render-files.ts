@@ -16,7 +16,7 @@ import { isGifForVideo } from '../../../demo/pixels/gif-format.ts'
 import { RenderFailed } from '../../../demo/render-failed.ts'
 import { detectEncoding } from '../../../files/decode-text.ts'
 import { explainFileError } from '../../../files/file-error.ts'
-import { type FileStream, openFile } from '../../../files/open-file.ts'
+import { type FileStream, openFile, readFirstChunk } from '../../../files/open-file.ts'
 import { isNameTaken } from '../../../files/write-file.ts'
 import type { ShowProgress } from '../../../process/progress-line.ts'
 import type { RenderOptions } from '../../parser/parsed-command.ts'
@@ -165,13 +165,8 @@ const MAX_MISSING = 100_000
 async function nameGifFor(video: string): Promise<string> {
   for (let number = 1; ; number += 1) {
     const gif = video.replace(/\.\w+$/, number === 1 ? '.gif' : `-${number}.gif`)
-    if (!(await isNameTaken(gif)) || (await isWrittenForVideo(gif).catch(() => false))) return gif
+    if (!(await isNameTaken(gif)) || isGifForVideo(await readFirstChunk(gif))) return gif
   }
-}
-
-async function isWrittenForVideo(file: string): Promise<boolean> {
-  for await (const start of await openFile(file)) return isGifForVideo(start)
-  return false
 }
 
 /** Players need this pixel format, and it needs an even width and height. */

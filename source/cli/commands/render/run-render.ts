@@ -1,6 +1,8 @@
 import { stat } from 'node:fs/promises'
 import { EXIT_FAILED, EXIT_INPUT, EXIT_OK, EXIT_USAGE } from '../../../basics/exit-codes.ts'
 import { visibleText } from '../../../basics/visible-text.ts'
+import { isRenderedHeader } from '../../../demo/cast/cast.ts'
+import { readFirstChunk } from '../../../files/open-file.ts'
 import { checkReplaceable, replaceFile } from '../../../files/write-file.ts'
 import { exitOnSignals } from '../../../process/exit-process.ts'
 import { limitHeapGrowth } from '../../../process/limit-memory.ts'
@@ -40,8 +42,14 @@ export async function runRender(options: RenderOptions, saveCompileCache: SaveCo
   return EXIT_CODES[error.errorKind]
 }
 
-const checkFile = ({ file, isFromTape }: OutputName): Promise<string | null> =>
-  checkReplaceable(file, { makesFolder: isFromTape })
+/** A tape can write its files again. The cast of a real terminal can't be made again, so it is never replaced. */
+async function checkFile({ file, kind, isFromTape }: OutputName): Promise<string | null> {
+  const reason = await checkReplaceable(file, { makesFolder: isFromTape })
+  const isExistingCast = kind === 'cast' && (await stat(file).catch(() => null))?.isFile()
+  if (reason !== null || !isExistingCast) return reason
+  const [header = ''] = String(await readFirstChunk(file)).split('\n', 1)
+  return isRenderedHeader(header) ? null : 'it exists, and render has not written it; choose another name'
+}
 
 /** A picture of real data is private even if it replaces a public one, which may have shown a simulation. */
 async function saveFile(

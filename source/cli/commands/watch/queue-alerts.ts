@@ -2,7 +2,7 @@ import type { Clock } from '../../../basics/clock.ts'
 import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import type { Alert } from './alert.ts'
 
-/** The limit for new problems. Each problem that has begun can add `worse` messages and an `end`. */
+/** The limit for new problems that are not critical. Each problem that has begun can add `worse` messages and an `end`. */
 const MAX_WAITING = 100
 const FIRST_PAUSE_MS = 2 * SECOND_MS
 const MAX_PAUSE_MS = MINUTE_MS
@@ -15,7 +15,7 @@ type QueueOptions = {
   readonly clock: Clock
   /** Not called for the failures of an overdue message, which can go on for days. */
   readonly onAttempt: (attempt: Attempt) => void
-  /** Called for a begin if the queue is full. */
+  /** Called for a begin that is not critical if the queue is full. */
   readonly onSkipped: (alert: Alert) => void
 }
 
@@ -86,7 +86,8 @@ export class AlertQueue {
   }
 
   #begin(alert: Alert, causeId: string | null): void {
-    if (this.#waiting.length - Number(this.#sending !== null) < MAX_WAITING) {
+    const hasRoom = this.#waiting.length - Number(this.#sending !== null) < MAX_WAITING
+    if (hasRoom || alert.severity === 'critical') {
       this.#append({ ...alert, event: 'begin' }, causeId)
       return
     }

@@ -99,7 +99,7 @@ function reportAttempt({ alert, number, failure, outcome }: Attempt, retryMs: nu
   const printFailure = (remark: string) => printError(`${subject} ${failure}. ${remark}`)
   if (outcome === 'sent') {
     if (number > 1) printError(`${subject} succeeded at attempt ${number}`)
-  } else if (retryMs === 0) printFailure('To repeat failed commands, add --retry 24h')
+  } else if (retryMs === 0) printFailure('With --retry 0, it is not repeated')
   else if (outcome === 'dropped') printFailure(`The message is dropped after ${formatCount(number, 'attempt')}`)
   else if (outcome === 'overdue') printFailure('It is repeated once a minute while the problem is open')
   else if (number === 1) printFailure(`It is repeated for up to ${formatDuration(retryMs)}`)

@@ -26,8 +26,8 @@ function createQueue() {
     leftOut,
     addAlerts: (...alerts: readonly string[]) => {
       for (const alert of alerts) {
-        const [event, id] = alert.split(' ')
-        queue.add({ event, id, severity: event === 'worse' ? 'critical' : 'degraded' } as Alert, null)
+        const [event, id, severity = event === 'worse' ? 'critical' : 'degraded'] = alert.split(' ')
+        queue.add({ event, id, severity } as Alert, null)
       }
     },
     /** What is sent while each command ends at once. */
@@ -81,9 +81,17 @@ test('a problem that returns while its end waits is sent again', async () => {
 test('a begin without room is left out with its end', async () => {
   const { addAlerts, drain, leftOut } = createQueue()
   const many = Array.from({ length: 101 }, (_, index) => `begin s${index}`)
-  addAlerts(...many, 'begin late', 'worse late', 'end s0', 'end late')
+  addAlerts(...many, 'begin late', 'worse late degraded', 'end s0', 'end late')
   assert.deepEqual(leftOut, ['late'])
   assert.deepEqual(await drain(), [...many, 'end s0'])
+})
+
+test('a full queue takes a critical problem, and one that becomes critical', async () => {
+  const { addAlerts, drain, leftOut } = createQueue()
+  addAlerts(...Array.from({ length: 101 }, (_, index) => `begin s${index}`))
+  addAlerts('begin quorum critical', 'begin db', 'worse db')
+  assert.deepEqual(leftOut, ['db'])
+  assert.deepEqual((await drain()).slice(0, 4), ['begin s0', 'begin quorum!', 'begin db!', 'begin s1'])
 })
 
 test('the end of a problem without room is left out, also if there is room again', async () => {

@@ -24,6 +24,8 @@ export type FlightRecorder = {
   readonly close: (limitMs?: number) => Promise<void>
   /** Resolves with a message for the user when recording has to stop, for example because the disk is full. */
   readonly whenStopped: Promise<string>
+  /** The size of the old parts that were deleted to keep the limit. */
+  readonly deletedBytes: number
 }
 
 export type OpenedRecorder =
@@ -34,11 +36,12 @@ export type OpenedRecorder =
 /**
  * Creates a recording, or continues an existing one, even one of another swarm: each run has its own header. Refuses a
  * file that is not a recording, is in use by another swarmtop, or belongs to another user, and does not change it.
- * `sizeBytes`: the limit for all segments together.
+ * `sizeBytes`: the limit for all segments together. `canRaiseSize`: as in `RecordOptions`.
  */
 export async function openFlightRecorder(options: {
   readonly file: string
   readonly sizeBytes: number
+  readonly canRaiseSize?: boolean
   /** The version of swarmtop. */
   readonly tool: string
   readonly openFile?: OpenFile
@@ -65,7 +68,6 @@ const RENEW_LOCK_EVERY_MS = 15_000
 
 class Recorder implements FlightRecorder {
   readonly #file: string
-  readonly #sizeBytes: number
   readonly #chain: SegmentChain
   readonly #lock: RecordingLock
   readonly #firstWritten = Promise.withResolvers<void>()
@@ -77,12 +79,11 @@ class Recorder implements FlightRecorder {
   #renewedAt = Date.now()
 
   constructor(
-    { file, sizeBytes, tool }: { readonly file: string; readonly sizeBytes: number; readonly tool: string },
+    { file, tool }: { readonly file: string; readonly tool: string },
     chain: SegmentChain,
     lock: RecordingLock,
   ) {
     this.#file = file
-    this.#sizeBytes = sizeBytes
     this.#chain = chain
     this.#lock = lock
     this.#lineBuilder = createLineBuilder({
@@ -99,6 +100,10 @@ class Recorder implements FlightRecorder {
 
   get whenStopped(): Promise<string> {
     return this.#stopped.promise
+  }
+
+  get deletedBytes(): number {
+    return this.#chain.deletedBytes
   }
 
   observe(event: AppEvent, before: State, after: State): void {
@@ -161,7 +166,7 @@ class Recorder implements FlightRecorder {
     const pieces: string[] = []
     await runInSteps(formatLines(written, pieces))
     const bytes = await this.#measureBytes(pieces)
-    if (2 * bytes > this.#sizeBytes) return this.#stop(this.#explainSizeLimit(bytes))
+    if (2 * bytes > this.#chain.sizeBytes) return this.#stop(this.#explainSizeLimit(bytes))
     if (isNewSegment) await this.#chain.startSegment()
     await this.#chain.write(pieces, isOpening || isNewSegment)
     this.#hasWritten = true
@@ -171,7 +176,7 @@ class Recorder implements FlightRecorder {
   /** Compresses only if the uncompressed text is too large, because compression is slow. */
   async #measureBytes(pieces: readonly string[]): Promise<number> {
     const bytes = pieces.reduce((sum, piece) => sum + Buffer.byteLength(piece), 0)
-    return 2 * bytes > this.#sizeBytes && isCompressedName(this.#file) ? measureCompressedBytes(pieces) : bytes
+    return 2 * bytes > this.#chain.sizeBytes && isCompressedName(this.#file) ? measureCompressedBytes(pieces) : bytes
   }
 
   /** Begins with the solution, because a narrow terminal cuts off the end. */

@@ -42,7 +42,7 @@ import { everySecretReading, everySecretResources, PLANTS, SECRETS } from '../..
 
 const MIB = 2 ** 20
 
-async function recordTo(file: string, options: { readonly sizeBytes?: number; readonly openFile?: OpenFile } = {}) {
+async function recordTo(file: string, options: Parameters<typeof openRecorder>[1] = {}) {
   const recorder = await openRecorder(file, options)
   const app = recordedApp((event, before, after) => recorder.observe(event, before, after))
   return { recorder, app }
@@ -240,6 +240,35 @@ for (const name of ['night.jsonl', 'night.jsonl.gz']) {
     assert.ok(text.includes('"no-answer"') && text.includes('"networks":{"is"') && text.includes('"swarm":{"is"'))
   })
 }
+
+/** One run of swarmtop. Returns the size of the recording afterwards, and how much the run has deleted. */
+async function recordReadings(file: string, count: number, options: Parameters<typeof openRecorder>[1]) {
+  const { recorder, app } = await recordTo(file, options)
+  for (let second = 0; second < count; second += 1) {
+    app.readNext(webReading(10 + (second % 7), second))
+    await recorder.whenWritten()
+  }
+  await recorder.close()
+  return { bytes: sizesOf(file).reduce((sum, size) => sum + size, 0), deletedBytes: recorder.deletedBytes }
+}
+
+test('the default limit deletes nothing of a larger recording, and a given limit reports what it deletes', async context => {
+  const file = folderWith(context)('night.jsonl')
+  const large = await recordReadings(file, 300, { sizeBytes: 2_000_000 })
+  assert.ok(large.bytes > 200_000, `${large.bytes} bytes`)
+  const continued = await recordReadings(file, 2, { sizeBytes: 100_000, canRaiseSize: true })
+  assert.deepEqual([continued.bytes > large.bytes, continued.deletedBytes], [true, 0])
+  const shortened = await recordReadings(file, 2, { sizeBytes: 100_000 })
+  assert.deepEqual([shortened.bytes <= 100_000, shortened.deletedBytes >= large.bytes], [true, true])
+})
+
+test('restarts do not raise the default limit', async context => {
+  const file = folderWith(context)('night.jsonl')
+  for (let run = 0; run < 4; run += 1) {
+    const { bytes, deletedBytes } = await recordReadings(file, 150, { sizeBytes: 100_000, canRaiseSize: true })
+    assert.ok(bytes <= 100_000 && deletedBytes > 0, `${bytes} bytes after run ${run}`)
+  }
+})
 
 function sizesOf(file: string): readonly number[] {
   const folder = dirname(file)
