@@ -16,7 +16,7 @@ import { isTyping } from '../dashboard/input/key-press.ts'
 import type { EditForm, FormValues, VariableRow } from '../dashboard/state/form.ts'
 import type { Prompt, State } from '../dashboard/state/state.ts'
 import type { ShowsValue } from '../operations/service-edit/update-command.ts'
-import { looksLikePassword } from '../swarm/masking/find-passwords.ts'
+import { hasSecretPart } from '../swarm/masking/mask-text.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 
 /**
@@ -54,7 +54,7 @@ export function maskVariableRows(prompt: Prompt, mask: (text: string) => string)
   const open = withTypedText(prompt.form, prompt.text)
   const mayRecord: ShowsValue = (name, value) =>
     !open.variables.some(row => row.name === name && wasRowRevealed(row)) &&
-    !looksLikePassword(name, value) &&
+    !hasSecretPart(name, value) &&
     mask(value) === value
   const cover = (row: VariableRow): string => (isRowChanged(open, row) ? MASK : '')
   const form = open.variables

@@ -6,6 +6,7 @@ import type { Resource } from '../dashboard/state/observations.ts'
 import type { OpenQuestion } from '../dashboard/state/operations.ts'
 import { currentView } from '../dashboard/state/screen.ts'
 import type { Navigation, State } from '../dashboard/state/state.ts'
+import { formatJournalCommand } from '../operations/commands/journal-command.ts'
 import type { EditService } from '../operations/edit-service.ts'
 import { isOwnCommand, mapWorkCommands } from '../operations/maintenance/node-work.ts'
 import { formatDockerCommand } from '../operations/operation.ts'
@@ -17,7 +18,7 @@ import type { ObjectKind } from '../swarm/api/references.ts'
 import type { ApiService } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import type { LogTail } from '../swarm/logs/tail.ts'
-import { maskSettingStrictly, maskTextStrictly, type TextMasker } from '../swarm/masking/mask-text.ts'
+import { maskSetting, maskTextStrictly, type TextMasker } from '../swarm/masking/mask-text.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { maskVariableRows, redactArguments, redactPrompt } from './redact-prompt.ts'
@@ -121,12 +122,15 @@ function redactQuestion(state: State): State {
   const { operations, reading } = state.swarm
   const open = operations.question
   if (open === null) return state
+  const { request } = open
   const { action } = open.question
   const question = {
     ...rewordQuestion(open.question, ({ recorded }) => recorded),
     ...(action.kind === 'edit-service' && {
       commands: reading === null ? [] : [formatMaskedEdit(action, reading.cluster)],
     }),
+    ...(request.kind === 'command' &&
+      request.command.kind === 'other' && { commands: [formatJournalCommand(request.command.words) ?? NOT_RECORDED] }),
   }
   return withSwarm(state, { operations: { ...operations, question: { ...open, question, isRevealed: false } } })
 }
@@ -199,5 +203,5 @@ const ENVIRONMENT_OPTION = /(--env(?:-add)?[= ]+["']?[^\s=]*=)(?:[^\s"']|"[^"]*"
 const maskLabels = (text: string): string =>
   text.replace(
     /(?<![^\s="])([^\s="]+)=((?:[^\s"]|"[^"]*"?)+)/g,
-    (_, name: string, value: string) => `${name}=${maskSettingStrictly(name, value)}`,
+    (_, name: string, value: string) => `${name}=${maskSetting(name, value)}`,
   )

@@ -2,7 +2,7 @@ import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement.ts'
 import { haveSameTasks } from '../swarm/cluster/task-version.ts'
-import { looksLikePassword } from '../swarm/masking/find-passwords.ts'
+import { hasSecretPart } from '../swarm/masking/mask-text.ts'
 import { MASK } from '../swarm/masking/masking.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
@@ -150,7 +150,7 @@ function formatEditCommand(operation: EditService, cluster: Cluster): string {
   const spec = service === undefined ? {} : specOf(service)
   // The last value of a flag counts, and that must be the user's.
   const options = [...listDelayFlags(operation, spec), ...operation.options]
-  const showsValue: ShowsValue = (...variable) => operation.revealed !== undefined && !looksLikePassword(...variable)
+  const showsValue: ShowsValue = (...variable) => operation.revealed !== undefined && !hasSecretPart(...variable)
   return formatUpdateCommand({ ...operation, options, showsValue }, name, spec)
 }
 

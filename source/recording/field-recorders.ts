@@ -1,6 +1,6 @@
 import { isJsonObject, setField } from '../basics/objects.ts'
 import type { Field } from '../swarm/api/field.ts'
-import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-text.ts'
+import { maskSetting, maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { NOT_RECORDED } from '../swarm/masking/masking.ts'
 import type { Json } from './patch.ts'
 
@@ -62,7 +62,7 @@ const recordConstraint = leaf(value => (isText(value) ? maskConstraint(value) : 
 function maskConstraint(value: string): string {
   const [, name, sign, wanted] = /^\s*(?:node|engine)\.labels\.(.+?)(\s*[=!]=\s*)(.*)$/is.exec(value) ?? []
   if (name === undefined || sign === undefined || wanted === undefined) return maskTextStrictly(value)
-  const masked = maskSettingStrictly(name, wanted)
+  const masked = maskSetting(name, wanted)
   return masked === wanted ? value : value.slice(0, -wanted.length) + masked
 }
 
@@ -73,7 +73,7 @@ const recordLabelText = leaf(value => {
   const masked = maskTextStrictly(value)
   const end = masked.indexOf('=')
   if (end < 0) return masked
-  return `${masked.slice(0, end)}=${maskSettingStrictly(masked.slice(0, end), masked.slice(end + 1))}`
+  return `${masked.slice(0, end)}=${maskSetting(masked.slice(0, end), masked.slice(end + 1))}`
 })
 
 /** Records only that there is a text. */
@@ -92,7 +92,7 @@ const recordSettings: FieldRecorder = {
     const recorded: Record<string, string> = {}
     for (const name of Object.keys(value)) {
       const setting = value[name]
-      if (isText(setting)) setField(recorded, maskTextStrictly(name), maskSettingStrictly(name, setting))
+      if (isText(setting)) setField(recorded, maskTextStrictly(name), maskSetting(name, setting))
     }
     return recorded
   },
@@ -105,8 +105,7 @@ const recordSettings: FieldRecorder = {
       count += 1
       const recordedName = maskTextStrictly(name)
       if (!Object.hasOwn(recorded, recordedName)) return false
-      if (recorded[recordedName] !== setting && recorded[recordedName] !== maskSettingStrictly(name, setting))
-        return false
+      if (recorded[recordedName] !== setting && recorded[recordedName] !== maskSetting(name, setting)) return false
     }
     return count === Object.keys(recorded).length
   },

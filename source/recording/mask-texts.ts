@@ -1,6 +1,6 @@
 import { memoize } from '../basics/memoize.ts'
 import { isJsonObject, type JsonObject } from '../basics/objects.ts'
-import { maskSettingStrictly, maskTextStrictly, type TextMasker } from '../swarm/masking/mask-text.ts'
+import { maskSetting, maskTextStrictly, type TextMasker } from '../swarm/masking/mask-text.ts'
 import { MAX_TEXT_LENGTH } from './line.ts'
 
 /**
@@ -48,7 +48,7 @@ const maskSettings = memoize((settings: JsonObject): JsonObject => maskFields(se
 
 /** Masks a label or an option, or a recorded patch of them: `{ is: settings }` or `{ set: { name: { is: value } } }`. */
 function maskSettingsField(name: string, value: unknown): unknown {
-  if (typeof value === 'string') return maskSettingStrictly(name, value)
+  if (typeof value === 'string') return maskSetting(name, value)
   if (name === 'set' && isJsonObject(value)) return maskFields(value, maskSettingPatch)
   if ((name === 'is' || SETTING_FIELDS.has(name)) && isJsonObject(value)) return maskSettings(value)
   return maskAnyValue(value)
@@ -56,7 +56,7 @@ function maskSettingsField(name: string, value: unknown): unknown {
 
 function maskSettingPatch(name: string, patch: unknown): unknown {
   if (!isJsonObject(patch) || typeof patch.is !== 'string') return maskAnyValue(patch)
-  const masked = maskSettingStrictly(name, patch.is)
+  const masked = maskSetting(name, patch.is)
   return masked === patch.is ? patch : { is: masked }
 }
 

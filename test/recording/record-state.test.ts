@@ -191,7 +191,7 @@ describe('specs that differ only in parts that are not recorded', () => {
       const { Spec, PreviousSpec } = restored.services[0] ?? {}
       const differing = diffSpecs(PreviousSpec, Spec).filter(({ before, after }) => before !== after)
       assert.deepEqual(
-        differing.map(({ title, isSecret }) => [title, isSecret]),
+        differing.map(({ title, masked }) => [title, masked !== null]),
         [[setting, true]],
       )
       const operations = [{ kind: 'roll-back', serviceId, name: 'api' }] as const

@@ -23,7 +23,7 @@ export function explainRecordings(
 }
 
 /** The message for a recording whose oldest parts were deleted in this run. */
-export function explainDeletion({ settings: { recording } }: State, deletedBytes: number): string | null {
+export function explainDeletedParts({ settings: { recording } }: State, deletedBytes: number): string | null {
   if (recording === undefined || deletedBytes === 0) return null
   return `deleted the oldest ${formatMemory(deletedBytes)} of ${recording.file} at its size limit. To keep more, raise --record-size`
 }

@@ -19,7 +19,7 @@ import type { Connection, Listener, Program } from '../runtime/program.ts'
 import { explainFailure } from '../state/explain-failure.ts'
 import { liveStateOf } from '../state/live-state.ts'
 import type { State } from '../state/state.ts'
-import { explainDeletion, explainMaintenance, explainRecordings } from './exit-message.ts'
+import { explainDeletedParts, explainMaintenance, explainRecordings } from './exit-message.ts'
 import type { ExternalPrograms } from './external-program.ts'
 import { waitForFirstReading } from './first-reading.ts'
 import { showDashboard } from './live-dashboard.tsx'
@@ -213,7 +213,7 @@ function printExitMessages(state: State, crash: unknown, castError: string | nul
   const texts = [
     explainMaintenance(state),
     ...explainRecordings(state, castError, existsSync),
-    explainDeletion(state, deletedBytes),
+    explainDeletedParts(state, deletedBytes),
   ]
   for (const text of texts) if (text !== null) printMessage(text)
   const { link } = state.swarm.polling

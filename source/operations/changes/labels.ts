@@ -1,7 +1,7 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { getField } from '../../basics/objects.ts'
 import type { ShellWord } from '../../basics/shell-command.ts'
-import { hasSecretPart, maskSetting } from '../../swarm/masking/masking.ts'
+import { hasSecretPart, maskSetting } from '../../swarm/masking/mask-text.ts'
 import { type Consequence, effect } from '../consequences/consequence.ts'
 import type { LabelChange } from '../progress/recorded-fields.ts'
 

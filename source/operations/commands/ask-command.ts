@@ -35,7 +35,7 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
     title: definitionOf(action).title(action),
     risks: [],
     consequences: [],
-    commands: [plan?.command ?? formatMaskedCommand(wordsOf(command))],
+    commands: [formatMaskedCommand(wordsOf(command))],
     confirmation: { kind: 'default-no' },
     ...(command.kind === 'deploy' && {
       switches: DEPLOY_SWITCHES.map(name => ({ name, key: SWITCH_KEYS[name], isOn: command.switches.includes(name) })),
@@ -112,10 +112,10 @@ const MAX_NAME_COLUMNS = 22
 /** `nameColumns`: 0 if each name has a row of its own. */
 function explainEntry({ sign, name, lines }: PlanEntry, nameColumns: number): readonly Consequence[] {
   const indent = ' '.repeat(nameColumns + 4)
-  const rows = lines.map(({ text, hasCommand }, index) => ({
-    ...info(text),
+  const rows = lines.map(({ text, onScreen }, index) => ({
+    ...info(onScreen ?? text),
     label: index === 0 && nameColumns > 0 ? `${sign} ${name}`.padEnd(indent.length) : indent,
-    ...(hasCommand && { recorded: NOT_RECORDED }),
+    ...(onScreen !== undefined && { recorded: text }),
   }))
   return nameColumns > 0 ? rows : [{ ...info(name), label: `${sign} ` }, ...rows]
 }

@@ -11,13 +11,13 @@ import type { WhatIfComparison } from '../what-if/what-if-case.ts'
  * words never change.
  */
 export type CommandPlan = {
-  /** As a shell would take it. */
+  /** As a shell would take it, without the arguments of a container. */
   readonly command: string
   /** `null` if the command was stopped: at a limit, or while it waited for something that never happens on the copy. */
   readonly exitCode: number | null
   /** The limit at which the command was stopped. */
   readonly exceededLimit: 'output' | 'time' | null
-  /** Standard output and standard error, in the order of writing. */
+  /** Standard output and standard error, in the order of writing. Only the error of a command that prints specs. */
   readonly output: string
   /** The number of requests that the copy received. */
   readonly requestCount: number
@@ -81,7 +81,13 @@ export const PLANNED_KINDS = ['swarm', 'node', 'service', 'network', 'secret', '
 export type PlannedKind = (typeof PLANNED_KINDS)[number]
 
 /** `null`: not set. `''`: set without a value, as a constraint is. */
-export type PlannedField = { readonly name: string; readonly from: string | null; readonly to: string | null }
+export type PlannedField = {
+  readonly name: string
+  readonly from: string | null
+  readonly to: string | null
+  /** For a command in an `outline`: its words for a confirmation, with only the recognised passwords masked. */
+  readonly onScreen?: Pick<PlannedField, 'from' | 'to'>
+}
 
 export type PlannedTasks = {
   readonly slots: readonly PlannedSlot[]

@@ -14,8 +14,8 @@ import {
 /** The changes of one object, one in each line. `name` includes the kind, except for services: `network shop_inner`. */
 export type PlanEntry = { readonly sign: '+' | '~' | '-'; readonly name: string; readonly lines: readonly PlanLine[] }
 
-/** `hasCommand`: the text contains arguments of a container, which files must not. */
-export type PlanLine = { readonly text: string; readonly hasCommand?: boolean; readonly isSetting?: true }
+/** `onScreen`: the text with the arguments of a container, for a confirmation. Output and files must not have them. */
+export type PlanLine = { readonly text: string; readonly onScreen?: string; readonly isSetting?: true }
 
 export function explainPlannedObject(object: PlannedObject): PlanEntry {
   const lines = explainChange(object).filter(({ text }) => text !== '')
@@ -66,7 +66,7 @@ function explainChange({
       const settings = (shown.length === 0 ? outline : shown).map(
         (field): PlanLine => ({
           text: formatField(field),
-          hasCommand: COMMAND_FIELDS.has(field.name),
+          ...(field.onScreen && { onScreen: formatField({ ...field, ...field.onScreen }) }),
           isSetting: true,
         }),
       )
@@ -80,7 +80,6 @@ const MAX_VALUE_LENGTH = 64
 
 /** `docker stack deploy` repeats the image in this label. */
 const STACK_IMAGE_LABEL = 'label com.docker.stack.image'
-const COMMAND_FIELDS: ReadonlySet<string> = new Set(['command', 'arguments', 'health check test'])
 
 /** `image api:1.9 → api:2.0`, `environment LEVEL changed`, `constraint node.role==worker added`. */
 function formatField({ name: fullName, from, to }: PlannedField): string {

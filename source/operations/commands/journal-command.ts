@@ -1,5 +1,5 @@
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
-import { maskSettingStrictly, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import { maskSetting, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { PLANNABLE_OBJECTS } from './plannable-command.ts'
 
 /**
@@ -53,7 +53,7 @@ function maskValue(flag: string, value: string): ShellWord {
   if (name === undefined && !isHarmless) return HIDDEN
   if (/^--env(?:-add|-rm)?$/.test(flag)) return setting === '' ? value : { maskedAfter: `${name}=` }
   if (/^--(?:(?:container-)?label(?:-add|-rm)?|(?:log-)?opt)$/.test(flag))
-    return maskSettingStrictly(name ?? '', setting) === setting ? value : { maskedAfter: `${name}=` }
+    return maskSetting(name ?? '', setting) === setting ? value : { maskedAfter: `${name}=` }
   const isPlainMount =
     flag.startsWith('--mount') && isHarmless && !value.includes('volume-opt') && !value.includes('volume-label')
   return (PUBLIC_VALUE_FLAG.test(flag) || isPlainMount) && !value.includes('driver-opt') ? value : HIDDEN

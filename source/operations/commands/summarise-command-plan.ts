@@ -1,6 +1,5 @@
 import { formatList, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
-import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { type Consequence, info, toDurationLine } from '../consequences/consequence.ts'
 import { formatTolerance } from '../consequences/tolerance.ts'
 import { isConfirmedByNodes } from '../risks/inventory-risks.ts'
@@ -68,10 +67,12 @@ function addCause({ text, risk }: PlannedProblem, { problems }: PlannedObject): 
 /** There is room for the settings and the tasks of a single object. `null` for several objects. */
 function explainOnlyEntry([entry, ...others]: readonly PlanEntry[]): readonly Consequence[] | null {
   if (entry === undefined || others.length > 0) return null
-  return [...Map.groupBy(entry.lines, ({ isSetting }) => isSetting).values()].map((lines, index) => ({
-    ...info(`${index === 0 ? `${entry.name}: ` : ''}${lines.map(({ text }) => text).join(', ')}`),
-    ...(lines.some(({ hasCommand }) => hasCommand) && { recorded: NOT_RECORDED }),
-  }))
+  return [...Map.groupBy(entry.lines, ({ isSetting }) => isSetting).values()].map((lines, index) => {
+    const join = (texts: readonly string[]): string => `${index === 0 ? `${entry.name}: ` : ''}${texts.join(', ')}`
+    const shown = info(join(lines.map(({ text, onScreen }) => onScreen ?? text)))
+    const recorded = join(lines.map(({ text }) => text))
+    return recorded === shown.text ? shown : { ...shown, recorded }
+  })
 }
 
 function explainRestarts(objects: readonly PlannedObject[]): readonly Consequence[] {

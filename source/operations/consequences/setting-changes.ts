@@ -1,5 +1,5 @@
 import { formatImageChange } from '../../swarm/cluster/docker-format.ts'
-import { looksLikePassword } from '../../swarm/masking/find-passwords.ts'
+import { hasSecretPart } from '../../swarm/masking/mask-text.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import { toEffectiveSpec } from '../../swarm/rules/effective-spec.ts'
 import { diffSpecs, joinReferences, type SettingChange, shortenTitle } from '../../swarm/snapshot/diff-specs.ts'
@@ -29,8 +29,13 @@ export function joinMounts(changes: readonly SettingChange[]): readonly SettingC
 
 /** The arguments of a command can contain passwords, so the text for files only says that they change. */
 export function explainSettingChange(change: SettingChange): Consequence {
-  if (change.isSecret) return { ...effect(formatHiddenChange(change)), revealed: describeChange(change).text }
-  return { ...describeChange(change), ...(change.isCommand && { recorded: formatHiddenChange(change) }) }
+  const { masked, isCommand } = change
+  const hidden = formatHiddenChange(change)
+  if (masked === null) return { ...describeChange(change), ...(isCommand && { recorded: hidden }) }
+  const revealed = describeChange(change).text
+  const showsNothing = masked.before === MASK || masked.after === MASK || masked.before === masked.after
+  if (showsNothing) return { ...effect(hidden), revealed }
+  return { ...describeChange({ ...change, ...masked }), recorded: hidden, revealed }
 }
 
 /**
@@ -40,8 +45,8 @@ export function explainSettingChange(change: SettingChange): Consequence {
 export function explainTypedChange(change: SettingChange, revealed: readonly string[]): Consequence {
   const { listItem, before, after } = change
   const masked = explainSettingChange(change)
-  if (listItem?.field !== 'Env' || looksLikePassword(listItem.name, after ?? '')) return masked
-  const showsBefore = before === null || (revealed.includes(listItem.name) && !looksLikePassword(listItem.name, before))
+  if (listItem?.field !== 'Env' || hasSecretPart(listItem.name, after ?? '')) return masked
+  const showsBefore = before === null || (revealed.includes(listItem.name) && !hasSecretPart(listItem.name, before))
   if (showsBefore) return { ...describeChange(change), recorded: masked.text }
   return after === null ? masked : { ...masked, ...describeChange({ ...change, before: MASK }), recorded: masked.text }
 }

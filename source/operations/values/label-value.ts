@@ -1,5 +1,5 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { hasSecretPart } from '../../swarm/masking/masking.ts'
+import { hasSecretPart } from '../../swarm/masking/mask-text.ts'
 import type { LabelChange } from '../progress/recorded-fields.ts'
 import { acceptValue, type Parsed, rejectValue, type TypedValue } from './typed-value.ts'
 

@@ -2,7 +2,7 @@ import { listNames } from '../../basics/name-lists.ts'
 import { getField } from '../../basics/objects.ts'
 import { suggestWord } from '../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { maskSetting } from '../../swarm/masking/masking.ts'
+import { maskSetting } from '../../swarm/masking/mask-text.ts'
 
 /**
  * The nodes of typed words: names, IDs, groups or `LABEL=VALUE`. A whole name comes before a group, and a group before

@@ -1,5 +1,6 @@
 import { formatList, formatOneOf } from '../../basics/name-lists.ts'
 import type { CommandPlan, PlannedObject, PlannedProblem } from '../../operations/commands/command-plan.ts'
+import { formatJournalCommand } from '../../operations/commands/journal-command.ts'
 import type { ServiceUpdate } from '../../operations/consequences/service-update.ts'
 import { explainNextLoss } from '../../operations/consequences/tolerance.ts'
 import { explainOtherPaths } from '../../operations/data/changed-mounts.ts'
@@ -14,10 +15,11 @@ import { buildCluster } from '../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { judgeVotes } from '../../swarm/cluster/votes.ts'
 import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
-import { explainOtherContent, OTHER_CONTENT } from '../../swarm/masking/docker-output.ts'
+import { explainOtherContent, findLastError, OTHER_CONTENT } from '../../swarm/masking/docker-output.ts'
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import type { KnownValues } from '../../swarm/masking/mask-variables.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { type Node, readNode } from '../../swarm/snapshot/node.ts'
 import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
@@ -42,6 +44,8 @@ export type CommandEnd = Pick<
   'exitCode' | 'exceededLimit' | 'output' | 'requestCount' | 'unansweredRequests'
 > & {
   readonly words: readonly string[]
+  /** The words after `docker` and its own options. */
+  readonly dockerWords: readonly string[]
   /** Values in the environment of the command that must not be shown. */
   readonly secrets: readonly string[]
   /** The command's questions to registries, by image. */
@@ -126,10 +130,10 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   const { advice: existingProblems, presumedFixed } = findExistingProblems(cluster, run, plan)
   const sentIds = new Set(writes.map(({ id }) => id))
   return {
-    command: formatMaskedCommand(end.words, known),
+    command: formatCommand(end, known),
     exitCode,
     exceededLimit,
-    output: mask(end.output),
+    output: selectOutput(mask(end.output), end),
     requestCount,
     unansweredRequests: end.unansweredRequests.map(mask),
     objects: objects.map(maskProblems),
@@ -145,6 +149,19 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
       services.flatMap(({ id, before, after }) => (imageOf(before) === imageOf(after) ? [] : id)),
     ),
   }
+}
+
+/** The words that create or update a service can have arguments of its container. The journal's form has none. */
+function formatCommand({ words, dockerWords }: CommandEnd, known: KnownValues): string {
+  const [object, verb] = dockerWords
+  const changesService = object === 'service' && (verb === 'create' || verb === 'update')
+  return (changesService ? formatJournalCommand(['docker', ...dockerWords]) : null) ?? formatMaskedCommand(words, known)
+}
+
+/** `inspect` and `stack config` print whole specs, in which no masker finds every password. Only their error is kept. */
+function selectOutput(output: string, { dockerWords: [, verb], exitCode }: CommandEnd): string {
+  if (verb !== 'inspect' && verb !== 'config') return output
+  return exitCode ? findLastError(output) : ''
 }
 
 /** Finds the data that a task could leave behind later, with the specs and the nodes as they are after the command. */

@@ -14,7 +14,7 @@ import type {
 } from '../../simulator/state/objects.ts'
 import type { StoredCluster } from '../../simulator/state/swarm.ts'
 import { collectLocalNetworks } from '../../simulator/state/world.ts'
-import { maskSettingStrictly, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import { toEffectiveSpec } from '../../swarm/rules/effective-spec.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
@@ -71,7 +71,7 @@ function compareObject(kind: PlannedKind, id: string, old?: ListedObject, now?: 
   const changes = isUpdate ? listChanges(toEffectiveSpec(before), toEffectiveSpec(after)) : listChanges(before, after)
   const fields = changes.map(toMaskedField)
   const outlined =
-    kind === 'service' ? { ...object, outline: outlineService(before, after, changes).map(toMaskedField) } : object
+    kind === 'service' ? { ...object, outline: outlineService(before, after, changes).map(toOutlinedField) } : object
   if (old === undefined) return { ...outlined, change: 'created', fields }
   return fields.length > 0
     ? { ...outlined, change: 'changed', fields }
@@ -93,17 +93,24 @@ const listChanges = (old: unknown, now: unknown): readonly SettingChange[] =>
 /** Swarm replaces tasks for such a difference too. */
 const OTHER_FORM: PlannedField = { name: 'order or form of the settings', from: '', to: '' }
 
-/** A plan is printed into the logs of pipelines and into merge requests, so it masks as strictly as a recording. */
-function toMaskedField({ title, before, after, isSecret, isCommand }: SettingChange): PlannedField {
+/**
+ * A plan is printed into the logs of pipelines and into merge requests, so it masks as strictly as a recording. Any
+ * argument of a command can be a password.
+ */
+function toMaskedField(change: SettingChange): PlannedField {
+  const { title, isCommand, masked } = change
   const mask = (value: string | null): string | null => {
     if (value === null || title === 'image' || title.endsWith(' com.docker.stack.image')) return value
-    if (isSecret || title.startsWith('join tokens')) return MASK
-    if (isCommand) return maskTextStrictly(value) === value ? value : MASK
-    return /\b(?:label|option|opts) /.test(title)
-      ? maskSettingStrictly(title.split(' ').at(-1) ?? '', value)
-      : maskTextStrictly(value)
+    if (isCommand || title.startsWith('join tokens')) return MASK
+    return masked === null ? maskTextStrictly(value) : value
   }
+  const { before, after } = masked ?? change
   return { name: shortenTitle(title), from: mask(before), to: mask(after) }
+}
+
+function toOutlinedField(change: SettingChange): PlannedField {
+  const { before, after } = change.masked ?? change
+  return { ...toMaskedField(change), ...(change.isCommand && { onScreen: { from: before, to: after } }) }
 }
 
 function listObjects(

@@ -8,8 +8,8 @@ import type { SwarmObjects } from './command-trial.ts'
 import type { Write } from './writes.ts'
 
 /**
- * The values that must not appear in a plan. A command can print any object of the swarm, so they come from all of
- * them, and from the objects that the command sends. `ownSecrets`: from the environment of the command.
+ * The values that must not appear in a plan. An error can quote any service, so they come from all of them, and
+ * from the objects that the command sends. `ownSecrets`: from the environment of the command.
  */
 export function listKnownValues(
   before: SwarmObjects,
@@ -18,8 +18,7 @@ export function listKnownValues(
 ): KnownValues {
   const bodiesOf = (kind: Write['kind']) =>
     writes.filter(write => write.kind === kind).map(({ sentBody }) => asObject(parseJsonOrNull(sentBody) as object))
-  const dataOf = (kind: 'secret' | 'config') =>
-    bodiesOf(kind).map(({ Data }: { readonly Data?: string }) => asText(Data))
+  const secretData = bodiesOf('secret').map(({ Data }: { readonly Data?: string }) => asText(Data))
   const specs: readonly ApiServiceSpec[] = [
     ...Object.values(before.services).flatMap(({ spec, previous }) =>
       previous === null ? spec : [spec, previous.spec],
@@ -39,10 +38,7 @@ export function listKnownValues(
     secrets: [
       ...ownSecrets,
       ...specs.flatMap(findSpecSecrets),
-      ...dataOf('secret').flatMap(base64 => [base64, Buffer.from(base64, 'base64').toString()]),
-      // Base64 would hide the passwords in a config from all patterns.
-      ...dataOf('config'),
-      ...Object.values(before.configs).map(({ data }) => data),
+      ...secretData.flatMap(base64 => [base64, Buffer.from(base64, 'base64').toString()]),
     ],
   }
 }

@@ -13,7 +13,7 @@ export function outlineService(
   const [before, after] = [listItems(old), listItems(now)]
   const [removed, added] = [subtract(before, after), subtract(after, before)]
   const joinedKeys = new Set([...removed, ...added].map(({ key }) => key))
-  const plain = { listItem: null, isSecret: false, isCommand: false }
+  const plain = { listItem: null, masked: null, isCommand: false }
   return [
     ...(old === undefined ? [] : changes).filter(
       ({ listItem }) => !joinedKeys.has(`${listItem?.field} ${listItem?.name}`),

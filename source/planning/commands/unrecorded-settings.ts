@@ -1,7 +1,7 @@
 import { getField, isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
-import { maskSettingStrictly } from '../../swarm/masking/mask-text.ts'
+import { maskSetting } from '../../swarm/masking/mask-text.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { diffSpecs } from '../../swarm/snapshot/diff-specs.ts'
 import { asLabels, asObject } from '../../swarm/snapshot/read-field.ts'
@@ -56,7 +56,7 @@ export function keepUnrecorded({ method, body }: CopyRequest, stored: ApiService
 function findMaskedLabels({ Labels }: ApiServiceSpec, stored: ApiServiceSpec): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(asLabels(Labels)).flatMap(([name, value]) => {
-      const masked = maskSettingStrictly(name, value)
+      const masked = maskSetting(name, value)
       return masked !== value && masked === getField(stored.Labels ?? {}, name) ? [[name, masked]] : []
     }),
   )

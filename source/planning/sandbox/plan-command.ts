@@ -28,7 +28,7 @@ export async function planCommand(options: PlanOptions): Promise<PlannedCommand>
     const copy = await options.openCopy(initial)
     const end = await runOnCopy(copy, options)
     const stackServices = await readDeployedServices(dockerWords, options.environment)
-    return { ok: true, plan: await copy.finish({ ...end, stackServices }) }
+    return { ok: true, plan: await copy.finish({ ...end, dockerWords, stackServices }) }
   } catch (error) {
     if (error instanceof ListenError) return notRun(error.message)
     if (error instanceof Error && 'syscall' in error) return notRun(`Can't run the command: ${error.message}`)
@@ -89,7 +89,10 @@ async function readInitialSwarm({ engine, reading, signal }: PlanOptions): Promi
 const SLOW_AFTER_MS = 5_000
 
 /** Serves the copy on a socket while the command runs. A `null` answer of the copy stops the command. */
-async function runOnCopy(copy: RemoteCopy, options: PlanOptions): Promise<Omit<CommandEnd, 'stackServices'>> {
+async function runOnCopy(
+  copy: RemoteCopy,
+  options: PlanOptions,
+): Promise<Omit<CommandEnd, 'dockerWords' | 'stackServices'>> {
   const { words, engine, signal, hasInput = false } = options
   const stopped = new AbortController()
   const server = await serveCopy({

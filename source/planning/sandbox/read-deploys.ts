@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { isJsonObject } from '../../basics/objects.ts'
 import { readStackServices } from '../../files/stack-files.ts'
-import { maskSettingStrictly } from '../../swarm/masking/mask-text.ts'
+import { maskSetting } from '../../swarm/masking/mask-text.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
 import type { StackService } from '../commands/find-advice.ts'
 
@@ -95,7 +95,7 @@ function findEmptyVariables({ path, text }: FileValue, environment: NodeJS.Proce
   return [...text.matchAll(/\$(?:\$|\{(\w+)\}|\{[^}]*\}|([a-z_]\w*))/gi)].flatMap(([found, braced, bare]) => {
     const name = braced ?? bare
     if (name === undefined || environment[name]) return []
-    const isPublic = /^[A-Z_\d]+$/.test(name) && (found === text || maskSettingStrictly(key, text).includes(found))
+    const isPublic = /^[A-Z_\d]+$/.test(name) && (found === text || maskSetting(key, text).includes(found))
     return braced !== undefined || isPublic ? `$${name}` : `a variable in ${key}`
   })
 }

@@ -1,5 +1,5 @@
 import type { ShellWord } from '../../basics/shell-command.ts'
-import { hasSecretPart } from '../masking/masking.ts'
+import { hasSecretPart } from '../masking/mask-text.ts'
 import {
   advise,
   DISK_FULL,

@@ -1,10 +1,11 @@
 import { maskNamedValues } from './mask-named-values.ts'
-import { maskPatterns, maskSettingStrictly } from './mask-text.ts'
+import { maskPatterns } from './mask-patterns.ts'
+import { maskSetting } from './mask-text.ts'
 import { isSecretSetting, MASK } from './masking.ts'
 
 /*
- * A password that is recognised in one place can appear in another one without its name or option: as an
- * element of a list in `docker service inspect`, or after `echo` in the trace of a script.
+ * A password that is recognised in one place can appear in another one without its name or option: in an
+ * error of the docker CLI, or after `echo` in a log with the trace of a script.
  */
 
 /** Masks the passwords in a command or in a line of its output. Unlike `maskTextStrictly`, keeps other arguments. */
@@ -60,11 +61,8 @@ export function findCommandPasswords(words: readonly string[]): readonly string[
 /** The secrets in labels or options. Short ones are left out: `auth=shop` must not hide `shop` everywhere. */
 export const findSettingSecrets = (settings: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(settings)
-    .flatMap(([name, value]) => [...findMaskedParts(value, maskSettingStrictly(name, value)), ...findPasswords(value)])
+    .flatMap(([name, value]) => [...findMaskedParts(value, maskSetting(name, value)), ...findPasswords(value)])
     .filter(isDistinctive)
-
-/** Whether the name or the form of a variable's value suggests a secret. */
-export const looksLikePassword = (name: string, value: string): boolean => maskSettingStrictly(name, value) !== value
 
 /** The values of the user's own variables whose names suggest a secret. */
 export const listSecretValues = (environment: NodeJS.ProcessEnv): readonly string[] =>
@@ -80,7 +78,7 @@ const PATH = /^\/[\w./@ -]*$/
 export const isDistinctive = (value: string): boolean => value.length >= 8 || /[a-z].*\d|\d.*[a-z]/i.test(value)
 
 /** The parts of a text that masks have replaced. Empty if the text was changed in another way too. */
-function findMaskedParts(text: string, masked: string): readonly string[] {
+export function findMaskedParts(text: string, masked: string): readonly string[] {
   const [first = '', ...others] = masked.split(MASK)
   if (!text.startsWith(first) || !text.endsWith(others.at(-1) ?? '')) return []
   const parts: string[] = []

@@ -12,7 +12,7 @@ export function formatMaskedCommand(words: readonly string[], known: KnownValues
     words.map((word, index): ShellWord => {
       if (isPublicWord(words, index)) return word
       const hidden = findHiddenEnd(words, index)
-      if (hidden !== null) return { maskedAfter: word.slice(0, hidden.start) }
+      if (hidden !== null && !isOrdinaryCommand(word, hidden)) return { maskedAfter: word.slice(0, hidden.start) }
       const masked = passwords.includes(word) ? MASK : maskCommandPasswords(mask(word))
       const visible = masked.slice(0, masked.indexOf(MASK))
       return masked === visible + MASK ? { maskedAfter: visible } : masked
@@ -25,19 +25,20 @@ const isPublicWord = (words: readonly string[], index: number): boolean =>
   /^docker (?:service|stack|node|network|secret|config|swarm) [a-z]+$/.test(words.slice(0, 3).join(' ')) &&
   (index < 3 || (words[2] === 'scale' && /^[\w.-]+=\d+$/.test(words[index] ?? '')))
 
-/** The end of a word that its option makes secret. `command`: the arguments of a container, with a password in them. */
+/** The end of a word that its option makes secret. `command`: the arguments of a container. */
 type HiddenEnd = { readonly start: number; readonly kind: 'password' | 'command' | 'variable' }
 
 function findHiddenEnd(words: readonly string[], index: number): HiddenEnd | null {
   const [option = '', word = ''] = [words[index - 1], words[index]]
-  if (PASSWORD_OPTION.test(option) || (option === '-p' && words.includes('login')))
-    return { start: 0, kind: 'password' }
+  if (PASSWORD_OPTION.test(option)) return { start: 0, kind: 'password' }
   const command = COMMAND_OPTION.test(option) ? word : JOINED_COMMAND.exec(word)?.[1]
-  if (command !== undefined && maskTextStrictly(command) !== command)
-    return { start: word.length - command.length, kind: 'command' }
+  if (command !== undefined) return { start: word.length - command.length, kind: 'command' }
   const name = (VARIABLE_OPTION.test(option) ? /^[^=]*=(?=.)/s : JOINED_VARIABLE).exec(word)?.[0]
   return name === undefined ? null : { start: name.length, kind: 'variable' }
 }
+
+const isOrdinaryCommand = (word: string, { kind, start }: HiddenEnd): boolean =>
+  kind === 'command' && maskTextStrictly(word.slice(start)) === word.slice(start)
 
 const PASSWORD_OPTION = /^--[\w-]*(?:pass|password|token)$/
 const COMMAND_OPTION = /^--(?:args|entrypoint|health-cmd)$/
@@ -46,7 +47,7 @@ const VARIABLE_OPTION = /^(?:-[a-z]*e|--env|--env-add)$/
 const JOINED_VARIABLE = /^(?:-e=?|--env=|--env-add=)[^=]*=(?=.)/s
 const SHELL_VARIABLE = /(?<![\w.-])[A-Z_][A-Z\d_]*=[^\s"';]+/g
 
-/** The values that `formatMaskedCommand` hides because of the command's own words. */
+/** The values in a command's own words that its output must not repeat. */
 export function findHiddenValues(words: readonly string[]): KnownValues {
   const ends = words.flatMap((word, index) => {
     const hidden = findHiddenEnd(words, index)

@@ -14,7 +14,7 @@ export function findCommandProgram(name: string, value: string): string | null {
   const isCommand = COMMAND_NAME.test(name)
     ? /\S\s+\S/.test(value) && !(MAYBE_COMMAND_NAME.test(name) && PLAIN_WORDS.test(value))
     : STARTS_AS_COMMAND.test(value) && OPTION.test(value)
-  return isCommand ? maskArguments(value) : null
+  return isCommand ? keepProgram(value) : null
 }
 
 /** Labels of cron, backup and update tools: `ofelia.job-exec.dump.command`, `docker-volume-backup.archive-pre`. */
@@ -36,7 +36,7 @@ function shortenCommandsWithPassword(text: string): string {
     PASSWORD_POSITION.lastIndex = Math.max(end, found.index + 1)
     const command = text.slice(start, end)
     if (WITHOUT_PASSWORD.test(command) && !/[;&|\n]/.test(command)) continue
-    result += text.slice(from, start) + maskArguments(command)
+    result += text.slice(from, start) + keepProgram(command)
     from = end
   }
   return from === 0 ? text : result + text.slice(from)
@@ -83,7 +83,7 @@ function findCommand(text: string, at: number, from: number): TextRange {
 }
 
 /** Returns the program's name, without its folder, and a mask for the rest. A cron schedule before the command is skipped. */
-function maskArguments(command: string): string {
+function keepProgram(command: string): string {
   if (command === NOT_RECORDED || command === MASK) return command
   const words = command.replace(SCHEDULE, '').split(/[\s"'`,]+|(?<!\\)\\+[nt"'`]/)
   const first = words.find(word => word !== '' && !/^CMD(?:-SHELL)?$/.test(word)) ?? ''
@@ -107,7 +107,7 @@ function shortenFailedCommands(text: string): string {
     count += 1
     if (count > MAX_COMMANDS) return shortened.slice(0, quoted.start) + NOT_RECORDED
     const command = shortened.slice(quoted.start, quoted.end)
-    const program = /^[\w./+-]+$/.test(command) ? command : maskArguments(command)
+    const program = /^[\w./+-]+$/.test(command) ? command : keepProgram(command)
     const after = shortened.slice(quoted.end)
     // The error can repeat the command: `exec: "sh -c x": stat sh -c x: no such file or directory`.
     const rest =
@@ -150,6 +150,6 @@ function shortenLastCommand(text: string): string {
  * Errors about files other than programs look the same. Their paths rarely contain spaces, so a path without spaces is
  * kept.
  */
-const shortenUnquoted = (command: string): string => (/\s/.test(command.trim()) ? maskArguments(command) : command)
+const shortenUnquoted = (command: string): string => (/\s/.test(command.trim()) ? keepProgram(command) : command)
 
 const unescapeQuotes = (command: string): string => command.replace(/\\+(["'`\\])/g, '$1') || command

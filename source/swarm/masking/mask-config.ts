@@ -1,5 +1,5 @@
 import { maskCommandPasswords } from './find-passwords.ts'
-import { PRIVATE_KEY } from './mask-text.ts'
+import { PRIVATE_KEY } from './mask-patterns.ts'
 import { isPublicValue, MASK } from './masking.ts'
 
 /** Returns a function that gives a line of a configuration file by its index, with its passwords masked. */

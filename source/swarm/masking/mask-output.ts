@@ -1,8 +1,8 @@
 import { stripVTControlCharacters } from 'node:util'
 import { findCommandPasswords, findPasswords, isDistinctive, maskCommandPasswords } from './find-passwords.ts'
 import { findHiddenValues } from './format-masked-command.ts'
+import { PRIVATE_KEY } from './mask-patterns.ts'
 import { maskQuotedValues } from './mask-quoted-values.ts'
-import { PRIVATE_KEY } from './mask-text.ts'
 import { createValueMasker, type KnownValues } from './mask-variables.ts'
 import { MASK } from './masking.ts'
 
@@ -31,7 +31,7 @@ export function createOutputMasker(words: readonly string[], known: KnownValues)
   }
 }
 
-/** `docker stack config` and `docker service inspect` print each argument of a command in a line of its own. */
+/** A log that prints a configuration as YAML or JSON has each argument of a command in a line of its own. */
 function maskListedPasswords(output: string): { readonly masked: string; readonly passwords: readonly string[] } {
   const passwords: string[] = []
   const masked = output.replace(LIST, list => {

@@ -1,5 +1,5 @@
 import { DOCKER_WORDS } from './docker-output.ts'
-import { isSecretName, MASK, maskPasswords } from './masking.ts'
+import { isSecretName, MASK } from './masking.ts'
 import type { TextRange } from './quoted-text.ts'
 
 export type KnownValues = {
@@ -30,7 +30,7 @@ export function createValueMasker({ variables, secrets, names }: KnownValues): (
     ),
   ]).filter(value => value.length >= SHORTEST_SECRET && !names?.has(value))
   // All values are found before any is masked, because a mask in one value would hide the rest of it from the search.
-  return text => maskPasswords(maskRanges(text, [...findAfterNames(text), ...findBareValues(text)]))
+  return text => maskRanges(text, [...findAfterNames(text), ...findBareValues(text)])
 
   function findBareValues(text: string): readonly TextRange[] {
     const ranges = bareValues.flatMap(value => findAll(text, value))
@@ -99,7 +99,7 @@ export function splitVariable(variable: string): readonly [name: string, value: 
   return [name, variable.slice(name.length + 1)]
 }
 
-/** `docker service inspect` prints a value as JSON, in which Go escapes the characters of HTML. */
+/** A program can print a value as JSON, in which Go escapes the characters of HTML. */
 function spell(value: string): readonly string[] {
   const json = JSON.stringify(value).slice(1, -1)
   return [value, json, json.replace(/[&<>]/g, sign => `\\u00${sign.charCodeAt(0).toString(16)}`)]

@@ -4,34 +4,6 @@ export const MASK = '•••'
 /** Whether an edited text still has a mask, or the rest of one. */
 export const hasPartOfMask = (text: string): boolean => /(?:^|[=:•])•|•$/.test(text)
 
-/** Masks the passwords in a text: `username=me,password=x` of a CIFS volume, `https://me:x@logs.example.com`. */
-export const maskPasswords = (text: string): string =>
-  maskSettings(text).replace(PASSWORD_IN_URL, `$1${MASK}@`).replace(PASSWORD_WITHOUT_URL, `$1:${MASK}@`)
-
-/** The value of a setting can contain other settings: `url=https://h/a?token=x`. */
-const maskSettings = (text: string): string =>
-  text.replace(SETTING, (whole, name: string, value: string) => {
-    if (isSecretSetting(name, value)) return `${name}=${MASK}`
-    const inner = value.search(/[?]/)
-    return inner < 0 ? whole : `${name}=${value.slice(0, inner + 1)}${maskSettings(value.slice(inner + 1))}`
-  })
-
-const SETTING = /(?<![^,;&?\s])([^=,;&?\s]{1,256})=([^,;&\s]+)/g
-/** Matches up to the last `@` before the path, since users do not always escape an `@` in a password. */
-const PASSWORD_IN_URL = /(:\/\/[^/@:\s]*:)[^/\s]+@/g
-/** Matches `app:x@tcp(db:3306)/shop`, but not an image with its digest such as `redis:8@sha256:…`. */
-export const PASSWORD_WITHOUT_URL =
-  /(?<![\w./:@-])(?!(?:mailto|npm):)([\w.-]{1,64}):(?!•)(?:[^\s"'`]{1,256}@(?=(?:tcp|udp|unix)?\()|(?!\d+@)[^\s@/:"'`]{1,256}@(?!sha(?:256|512):)(?=[\w[/]))/g
-
-/** Masks the value of a label or an option for the screen. */
-export function maskSetting(name: string, value: string): string {
-  if (value === '') return ''
-  return isSecretSetting(name, value) ? MASK : maskPasswords(value)
-}
-
-/** True if the value of a label or an option is a secret or contains one. */
-export const hasSecretPart = (name: string, value: string): boolean => maskSetting(name, value) !== value
-
 export const isSecretSetting = (name: string, value: string): boolean =>
   isSecretName(name) && !isPublicValue(name, value)
 

@@ -5,8 +5,12 @@ import { quoteForShell } from '../../basics/shell-command.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { Field } from '../api/field.ts'
 import { SERVICE_SPEC } from '../api/service-spec.ts'
-import { hasSecretPart, NOT_RECORDED } from '../masking/masking.ts'
+import { findMaskedParts } from '../masking/find-passwords.ts'
+import { maskArguments } from '../masking/mask-arguments.ts'
+import { maskSetting } from '../masking/mask-text.ts'
+import { MASK, NOT_RECORDED } from '../masking/masking.ts'
 import { isSameSpec } from '../rules/same-spec.ts'
+import { asTexts } from './read-field.ts'
 
 /** A setting of two specs. `null`: the spec does not have it. */
 export type SettingChange = {
@@ -16,8 +20,8 @@ export type SettingChange = {
   readonly listItem: ListItem | null
   readonly before: string | null
   readonly after: string | null
-  /** The screen shows the values only on request. */
-  readonly isSecret: boolean
+  /** The values that the screen shows until the user reveals them. `null` if they have no secret. */
+  readonly masked: { readonly before: string | null; readonly after: string | null } | null
   /** A command or its arguments. */
   readonly isCommand: boolean
 }
@@ -59,7 +63,7 @@ export function joinReferences(changes: readonly SettingChange[]): readonly Sett
     const isNew = group.every(({ before }) => before === null)
     const isGone = group.every(({ after }) => after === null)
     if (first === undefined || first.title === title || !(isNew || isGone)) return group
-    return [{ ...first, title, before: isNew ? null : '', after: isNew ? '' : null }]
+    return [{ ...first, title, masked: null, before: isNew ? null : '', after: isNew ? '' : null }]
   })
 }
 
@@ -82,9 +86,25 @@ function createChange(title: string, before: Setting | undefined, after: Setting
     listItem: (before ?? after)?.listItem ?? null,
     before: before?.[form] ?? null,
     after: after?.[form] ?? null,
-    isSecret: before?.isSecret === true || after?.isSecret === true,
+    masked: maskValues(before, after),
     isCommand: (before ?? after)?.isCommand ?? false,
   }
+}
+
+function maskValues(before: Setting | undefined, after: Setting | undefined): SettingChange['masked'] {
+  if (before?.masked === undefined && after?.masked === undefined) return null
+  return {
+    before: before?.masked ?? before?.text ?? null,
+    after: after === undefined ? null : markNewSecrets(before, after),
+  }
+}
+
+/** Two masks look the same, so a password that changes among other words gets a remark. */
+function markNewSecrets(before: Setting | undefined, { text, masked = text }: Setting): string {
+  if (before?.masked === undefined || masked === MASK) return masked
+  const [old, secrets] = [findMaskedParts(before.text, before.masked), [...findMaskedParts(text, masked)]]
+  const isNew = (secret: string | undefined): boolean => secret !== undefined && !old.includes(secret)
+  return masked.replaceAll(MASK, () => (isNew(secrets.shift()) ? `${MASK}(new)` : MASK))
 }
 
 /** Groups the settings by kind. The kinds have the order of the newer spec. */
@@ -98,11 +118,14 @@ type Settings = ReadonlyMap<string, Setting>
 
 const kindOf = (title: string): string => title.split(' ', 1)[0] ?? title
 
-/** `text`: the value in words; `''` for an element of a set, which is there or not. `exact`: without rounding. */
-type Setting = { readonly text: string; readonly exact?: string } & Pick<
-  SettingChange,
-  'listItem' | 'isSecret' | 'isCommand'
->
+type Setting = Pick<SettingChange, 'listItem' | 'isCommand'> & {
+  /** The value in words; `''` for an element of a set, which is there or not. */
+  readonly text: string
+  /** Without rounding. */
+  readonly exact?: string
+  /** Set if the value has a secret. */
+  readonly masked?: string
+}
 
 /**
  * The settings of a service's spec by their titles, so that two specs can be compared line by line. The title of an
@@ -113,7 +136,7 @@ function settingsOf(spec: unknown): Found {
   const found: Found = { settings: new Map(), items: new Set(), counts: new Map(), leftOut: [] }
   collect(spec, { title: '', field: SERVICE_SPEC, name: '', depth: 0, listItem: null }, found)
   for (const { title, value } of found.leftOut) {
-    found.settings.set(title, { text: toText(value), listItem: null, isSecret: true, isCommand: false })
+    found.settings.set(title, { text: toText(value), listItem: null, masked: MASK, isCommand: false })
   }
   return found
 }
@@ -136,6 +159,8 @@ type Place = {
   readonly name: string
   readonly depth: number
   readonly listItem: ListItem | null
+  /** The command of the container, which its arguments follow. */
+  readonly command?: readonly string[]
 }
 
 /** The place of a field of the object at `parent`. */
@@ -169,7 +194,7 @@ function collect(value: unknown, place: Place, found: Found): void {
     add(found, place, {
       text: formatValue(value, place.field),
       exact: formatExactly(value, place.field),
-      isSecret: isHidden(place, value),
+      ...(hasFreeName(place) && keepIfMasked(String(value), maskSetting(place.name, String(value)))),
     })
 }
 
@@ -185,17 +210,19 @@ function collectFields(fields: JsonObject, place: Place, found: Found): void {
         found.leftOut.push({ title: path.split('.').reduce(placeOf, place).title, value: number })
       }
     } else if (isChoice && isJsonObject(value) && Object.keys(value).length === 0) add(found, part)
-    else collect(value, part, found)
+    else collect(value, name === 'Args' ? { ...part, command: asTexts(fields.Command as string[]) } : part, found)
   }
 }
 
 function collectList(list: readonly unknown[], place: Place, found: Found): void {
   const type = place.field?.type
   if (list.length === 1 && list[0] === NOT_RECORDED) {
-    add(found, place, { text: NOT_RECORDED, isSecret: true })
+    add(found, place, { text: NOT_RECORDED, masked: MASK })
   } else if (type === 'command' || place.field?.isOrdered) {
     const words = list.map(toText)
-    if (words.length > 0) add(found, place, { text: words.join(' '), exact: words.map(quoteForShell).join(' ') })
+    const [text, exact] = [words.join(' '), words.map(quoteForShell).join(' ')]
+    const masked = type === 'command' ? maskArguments(words, place.command).join(' ') : text
+    if (words.length > 0) add(found, place, { text, exact, ...keepIfMasked(text, masked) })
   } else {
     list.forEach((item, index) => {
       if (type === 'variables') addVariable(toText(item), place, found)
@@ -212,7 +239,7 @@ const toText = (value: unknown): string => (typeof value === 'string' ? value : 
 function addVariable(variable: string, place: Place, found: Found): void {
   const [name = ''] = variable.split('=', 1)
   const text = name === variable ? '(no value)' : variable.slice(name.length + 1)
-  add(found, { ...placeNamed(place, name), listItem: { field: place.name, name } }, { text, isSecret: true })
+  add(found, { ...placeNamed(place, name), listItem: { field: place.name, name } }, { text, masked: MASK })
 }
 
 /** The fields that name the item are in its title, and no settings. */
@@ -229,8 +256,10 @@ function collectItem(item: JsonObject, place: Place, index: number, found: Found
 }
 
 /** Users choose the names in a map, and nothing is known about the fields of a later API. */
-const isHidden = ({ field, name }: Place, value: unknown): boolean =>
-  (field === undefined || (field.type === 'map' && field.content !== 'sysctls')) && hasSecretPart(name, String(value))
+const hasFreeName = ({ field }: Place): boolean =>
+  field === undefined || (field.type === 'map' && field.content !== 'sysctls')
+
+const keepIfMasked = (text: string, masked: string): Pick<Setting, 'masked'> => (masked === text ? {} : { masked })
 
 /** Settings with the same title get a number. */
 function add({ settings, counts }: Found, { title, field, listItem }: Place, value: Partial<Setting> = {}): void {
@@ -240,7 +269,6 @@ function add({ settings, counts }: Found, { title, field, listItem }: Place, val
   settings.set(number === 1 ? title : `${title} (${number})`, {
     text: '',
     listItem,
-    isSecret: false,
     isCommand,
     ...value,
   })

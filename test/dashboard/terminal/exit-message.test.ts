@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import type { RecordingStatus } from '../../../source/dashboard/state/state.ts'
-import { explainDeletion, explainRecordings } from '../../../source/dashboard/terminal/exit-message.ts'
+import { explainDeletedParts, explainRecordings } from '../../../source/dashboard/terminal/exit-message.ts'
 import { NOW } from '../../helpers/builders/api.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 
@@ -65,9 +65,9 @@ const CASES: readonly (readonly [what: string, actual: readonly string[], expect
 for (const [what, actual, expected] of CASES) test(`the exit message ${what}`, () => assert.deepEqual(actual, expected))
 
 test('says how much of a recording was deleted, if anything was', () => {
-  assert.equal(explainDeletion(stateWith(RUNNING), 0), null)
+  assert.equal(explainDeletedParts(stateWith(RUNNING), 0), null)
   assert.equal(
-    explainDeletion(stateWith(RUNNING), 133 * 2 ** 20),
+    explainDeletedParts(stateWith(RUNNING), 133 * 2 ** 20),
     'deleted the oldest 133 MiB of night.jsonl at its size limit. To keep more, raise --record-size',
   )
 })

@@ -168,9 +168,9 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
     }
   })
 
-  test('masks the variables that a command prints', async t => {
+  test('leaves out the specs that a command prints', async t => {
     const { code, out } = await (await serveShop(t)).plan('--', 'docker', 'service', 'inspect', 'web')
-    assert.deepEqual([code, /"TOKEN=(.*)"/.exec(out)?.[1]], [0, '•••'])
+    assert.deepEqual([code, out], [0, 'Nothing changes\n'])
   })
 
   test('says that a command still runs, and ends it and removes the copy at Ctrl+C', async t => {

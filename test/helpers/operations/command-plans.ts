@@ -57,6 +57,7 @@ export function planRequests(
   const lists = { unansweredRequests: [], imageLookups: new Map(), secrets: [] }
   return copy.finish({
     words: ['docker'],
+    dockerWords: end.words?.slice(1) ?? [],
     exitCode: 0,
     exceededLimit: null,
     output: '',

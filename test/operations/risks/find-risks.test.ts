@@ -69,7 +69,7 @@ describe('the drain of a node to which seven services are tied', () => {
 
   test('begins with the same count as a docker command, whose JSON has no further fields', () => {
     const plan = planRequests(swarm, client => client.changeNode('node5', { Availability: 'drain' }))
-    const question = askAboutCommand({ kind: 'command', words: ['docker'] }, { kind: 'plan', plan, filesDigest: '' })
+    const question = askAboutCommand({ kind: 'other', words: ['docker'] }, { kind: 'plan', plan, filesDigest: '' })
     assert.deepEqual([listLines(question)[0], listDetails(question)[0]], [HEADLINE, '7 services stay down'])
     const problems = toPlanJson(plan).objects.flatMap(object => object.problems)
     assert.deepEqual([...new Set(problems.flatMap(Object.keys))], ['severity', 'kind', 'text'])

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { maskVariableFlags } from '../../../source/operations/service-edit/update-arguments.ts'
 import { parseEnvFile, parseTypedVariables } from '../../../source/operations/service-edit/variables.ts'
-import { looksLikePassword } from '../../../source/swarm/masking/find-passwords.ts'
+import { hasSecretPart } from '../../../source/swarm/masking/mask-text.ts'
 
 const NEEDS_QUOTES = 'needs NAME=VALUE in each word here: put quotes around a whole value with spaces'
 const toResult = parsed => (parsed.ok ? Object.fromEntries(parsed.value.changes ?? parsed.value) : parsed.error)
@@ -47,11 +47,11 @@ test('a password is recognised by its name or its form', () => {
   }
   const secret = { DB_PASS: 'x', URL: 'redis://:x@redis', JAVA_OPTS: '-Xmx1g -Ddb.password=x', SALT: 'aB3dE9fG1hJ4' }
   assert.deepEqual(
-    Object.entries(harmless).filter(variable => looksLikePassword(...variable)),
+    Object.entries(harmless).filter(variable => hasSecretPart(...variable)),
     [],
   )
   assert.deepEqual(
-    Object.entries(secret).filter(variable => !looksLikePassword(...variable)),
+    Object.entries(secret).filter(variable => !hasSecretPart(...variable)),
     [],
   )
 })

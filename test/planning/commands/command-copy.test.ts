@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
+import { judgePlan, toPlanJson } from '../../../source/operations/commands/command-plan.ts'
 import {
   listCommandRisks,
   summariseCommandEffects,
@@ -299,7 +299,7 @@ test('a plan keeps the names, images and constraints that equal or resemble a pa
   assert.match(printPlan(plan), /no node meets node\.labels\.auth==ldap2/)
 })
 
-test('a plan hides the passwords in the specs and configs of the swarm, wherever a command prints them', () => {
+test('a plan hides the passwords in the specs of the swarm, wherever a command prints them', () => {
   const swarm = simulatedSwarm()
   const container = {
     Args: ['--requirepass', 'opensesame'],
@@ -309,10 +309,8 @@ test('a plan hides the passwords in the specs and configs of the swarm, wherever
     ...withContainer(container)(serviceSpec('cache')),
     Labels: { 'db.password': 'letmein2', auth: 'shop' },
   })
-  const Data = btoa('password: hunter2')
-  swarm.call('POST', '/configs/create', { Name: 'settings', Data })
-  const plan = planRequests(swarm, () => {}, { output: `opensesame\nswordfish\nletmein2\n${Data}\nshop` })
-  assert.equal(plan.output, '•••\n•••\n•••\n•••\nshop')
+  const plan = planRequests(swarm, () => {}, { output: `opensesame\nswordfish\nletmein2\nshop` })
+  assert.equal(plan.output, '•••\n•••\n•••\nshop')
 })
 
 test('a plan has no password in the error of a task', () => {
@@ -366,4 +364,16 @@ test('a plan masks the old and the new join token completely', () => {
 test('a plan masks a join token that does not look like one', () => {
   const fields = listChangedFields({ JoinTokens: { Manager: 'old' } }, { JoinTokens: { Manager: 'new' } })
   assert.deepEqual(fields, [{ name: 'join tokens manager', from: '•••', to: '•••' }])
+})
+
+test('a plan says that arguments, a command and a health check change, and only a confirmation says how', () => {
+  const swarm = simulatedSwarm()
+  swarm.create(withContainer({ Command: ['old'], Args: ['--license', 'first'] })(serviceSpec('web')))
+  const change = withContainer({ Command: [], Args: ['--license', 'second'], Healthcheck: { Test: ['CMD', 'third'] } })
+  const plan = planRequests(swarm, ({ changeService }) => changeService('web', change))
+  assert.match(printPlan(plan), /arguments changed\s+health check test added\s+command removed/)
+  assert.doesNotMatch(printPlan(plan) + JSON.stringify(toPlanJson(plan)), /"old"|first|second|third/)
+  const [settings] = summariseCommandEffects(plan)
+  assert.match(settings.text, /arguments --license first → --license second/)
+  assert.equal(settings.recorded, 'web: arguments changed, health check test added, command removed')
 })

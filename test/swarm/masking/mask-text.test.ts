@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { MASKED_VALUE } from '../../../source/basics/shell-command.ts'
-import { maskSettingStrictly, maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
-import { MASK, maskPasswords } from '../../../source/swarm/masking/masking.ts'
+import { maskSetting, maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
+import { MASK } from '../../../source/swarm/masking/masking.ts'
 import { seeded } from '../../helpers/properties.ts'
 import { PLANTS } from '../../helpers/texts/every-secret.ts'
 
@@ -145,7 +145,7 @@ test('masks only the marked secrets in recorded-texts.txt', () => {
   const [, labels = '', texts = ''] = file.split(/^# .*\n\n/m)
   const recordLabel = (label: string): string => {
     const end = label.indexOf('=')
-    return `${label.slice(0, end)}=${maskSettingStrictly(label.slice(0, end), label.slice(end + 1))}`
+    return `${label.slice(0, end)}=${maskSetting(label.slice(0, end), label.slice(end + 1))}`
   }
   assert.deepEqual([...wronglyMasked(labels, recordLabel), ...wronglyMasked(texts, maskTextStrictly)], [])
 })
@@ -222,7 +222,7 @@ test('masks labels and options by their name and by their value', () => {
     ['auth', '', ''],
   ] as const
   assert.deepEqual(
-    named.map(([name, value]) => [name, value, maskSettingStrictly(name, value)]),
+    named.map(([name, value]) => [name, value, maskSetting(name, value)]),
     named,
   )
 })
@@ -237,20 +237,6 @@ const anyText = fc.oneof(
   ),
   fc.constantFrom('password', ': ', '=', '"', "'", '\\', ',', ' ', '@', '://', 'exec: ', '--token', 'Bearer ', MASK),
 )
-
-const countLetters = (text: string): number => text.replace(/\W/g, '').length
-
-test('masks everything that is masked on the screen', () => {
-  fc.assert(
-    fc.property(fc.array(anyText, { maxLength: 6 }), parts => {
-      const text = parts.join('')
-      const shown = maskPasswords(text)
-      // Compare only letters and digits: empty quotes can differ.
-      if (countLetters(shown) < countLetters(text)) assert.notEqual(maskTextStrictly(text), text)
-    }),
-    seeded(1000),
-  )
-})
 
 test('masking the result again changes nothing', () => {
   fc.assert(

@@ -126,7 +126,7 @@ test('values of variables and telling options are secret', () => {
     TaskTemplate: { ContainerSpec: { Env: ['A=2'] }, LogDriver: { Options: { 'x-token': '2', url: 'b' } } },
   }
   assert.deepEqual(
-    diffSpecs(before, after).map(({ title, isSecret }) => [title, isSecret]),
+    diffSpecs(before, after).map(({ title, masked }) => [title, masked !== null]),
     [
       ['environment A', true],
       ['log driver option x-token', true],
@@ -196,7 +196,7 @@ test('what a label or an option of a driver tells nobody is told nobody here', (
     TaskTemplate: { Networks: [{ Target: 'n1', DriverOpts: { token: 'x' } }] },
   }
   assert.deepEqual(
-    diffSpecs({}, spec).map(({ title, isSecret }) => [title, isSecret]),
+    diffSpecs({}, spec).map(({ title, masked }) => [title, masked !== null]),
     [
       ['label password', true],
       ['label tier', false],

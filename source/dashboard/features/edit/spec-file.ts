@@ -10,7 +10,6 @@ import { BYTE_SIZE, CPU_COUNT, DURATION_NS } from '../../../operations/new-servi
 import type { EditProblem } from '../../../operations/service-edit/check-edit.ts'
 import { findInnerField, nameItem, readPath, type SpecPath } from '../../../operations/service-edit/merge-specs.ts'
 import { formatCpuFlag, formatSizeFlag } from '../../../operations/service-edit/settings.ts'
-import { readVariables } from '../../../operations/service-edit/variables.ts'
 import { type Field, flag, int64, list, struct, text as textField } from '../../../swarm/api/field.ts'
 import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import { SERVICE_SPEC } from '../../../swarm/api/service-spec.ts'
@@ -25,11 +24,10 @@ import { yamlLines } from '../../screens/inspect/yaml-lines.ts'
 export function formatSpecFile(spec: ApiServiceSpec, isRevealed = false, revealKey = ''): string {
   const masked = maskDocument(spec, { kind: 'service', format: 'yaml', isRevealed })
   const [, ...lines] = yamlLines(masked, '', new Set()).map(line => addUnit(textOfLine(line), line.valuePath))
-  const hasMaskedVariables = !isRevealed && readVariables(spec).size > 0
   const header = [
     '# Save and close to see the plan. An empty file cancels the edit.',
     ...(isRevealed ? [] : [`# A value with ${MASK} stays as it is. To change it, type the whole value.`]),
-    ...(hasMaskedVariables && revealKey !== ''
+    ...(masked.maskedCount > 0 && revealKey !== ''
       ? [`# To see the values here, open the service and press ${revealKey} before :edit.`]
       : []),
     '# Write durations, sizes, CPUs and modes as 10s, 512M, 0.5 and 0444.',
@@ -108,7 +106,8 @@ function readPart(part: Part, problems: EditProblem[]): unknown {
     case 'list':
     case 'command':
     case 'variables':
-      return Array.isArray(edited) ? readItems(edited, part, problems) : reject('a list, with - before each item')
+      if (!Array.isArray(edited)) return reject('a list, with - before each item')
+      return field.type === 'command' ? readWords(edited, part, problems) : readItems(edited, part, problems)
     case 'flag':
       return parseBoolean(asText(edited)) ?? reject('true or false')
     case 'number':
@@ -198,6 +197,23 @@ function readItems(edited: readonly unknown[], part: Part, problems: EditProblem
     return readPart({ ...selectPart(part, match), edited: item, field: itemField, path: [...path, index] }, problems)
   })
   return items.filter(item => item !== undefined)
+}
+
+/**
+ * A masked word of a command keeps its value only if it is clear which one that is: the word occurs as often as before,
+ * and a bare mask still follows its option.
+ */
+function readWords(edited: readonly unknown[], part: Part, problems: EditProblem[]): readonly unknown[] {
+  const written: readonly unknown[] = Array.isArray(part.written) ? part.written : []
+  const words = edited.map((word, index) => {
+    const findPlaces = (list: readonly unknown[]): readonly number[] =>
+      [...list.keys()].filter(at => list[at] === word && (word !== MASK || list[at - 1] === edited[index - 1]))
+    const [before, after] = [findPlaces(written), findPlaces(edited)]
+    const match = before.length === after.length ? before[after.indexOf(index)] : undefined
+    const path = [...part.path, index]
+    return readPart({ ...selectPart(part, match ?? -1), edited: word, field: undefined, path }, problems)
+  })
+  return words.filter(word => word !== undefined)
 }
 
 const selectPart = ({ written, original }: Part, key: string | number): Pick<Part, 'written' | 'original'> => ({

@@ -1,5 +1,5 @@
 import { parseEnvFile, USUAL_ASSIGNMENT } from '../../../operations/service-edit/variables.ts'
-import { looksLikePassword } from '../../../swarm/masking/find-passwords.ts'
+import { hasSecretPart } from '../../../swarm/masking/mask-text.ts'
 import type { KeyHint } from '../../components/key-hints.tsx'
 import { withNavigation } from '../../state/change-state.ts'
 import { type EditForm, REVEAL_KEY, type VariableRow } from '../../state/form.ts'
@@ -55,7 +55,7 @@ function moveFocus(state: State, form: EditForm, key: string): State | null {
 
 /** A password that was typed into a row is visible only while the row has the focus. */
 const maskTypedPassword = (form: EditForm, row: VariableRow | undefined): EditForm =>
-  row?.masking === 'typed' && looksLikePassword(row.name, valueOfRow(form, row)) ? withRow(form, maskRow(row)) : form
+  row?.masking === 'typed' && hasSecretPart(row.name, valueOfRow(form, row)) ? withRow(form, maskRow(row)) : form
 
 function keepCaret(state: State, form: EditForm): State {
   const { error: _, ...prompt } = state.ui.navigation.prompt ?? { kind: 'form', text: '' }

@@ -8,7 +8,7 @@ import {
   readVariables,
   type VariableChange,
 } from '../../../operations/service-edit/variables.ts'
-import { looksLikePassword } from '../../../swarm/masking/find-passwords.ts'
+import { hasSecretPart } from '../../../swarm/masking/mask-text.ts'
 import { hasPartOfMask, MASK } from '../../../swarm/masking/masking.ts'
 import type { EditDraft, EditForm, VariableRow } from '../../state/form.ts'
 import type { FormError, FormField } from '../forms/form.ts'
@@ -68,7 +68,7 @@ export function changeVariable(form: EditForm, [name, value]: VariableChange): E
   const row = form.variables.find(one => one.name === name) ?? { ...NEW_ROW, name }
   if (value === null) return withRow(form, { ...row, isRemoved: true })
   const changed = { ...row, isRemoved: false, alteredValue: null }
-  return withRow(form, looksLikePassword(name, value) ? maskRow(changed) : showTypedRow(changed), value)
+  return withRow(form, hasSecretPart(name, value) ? maskRow(changed) : showTypedRow(changed), value)
 }
 
 const NEW_ROW = { stored: null, masking: 'typed', isRemoved: false } as const

@@ -1,7 +1,7 @@
 import { countMaskedValues, findInspectedDocument, isRevealed } from '../../screens/inspect/inspected-document.ts'
 import { selectedId } from '../../screens/registry.ts'
 import { hasSecretChanges } from '../../screens/service/last-change.ts'
-import { listVariableFactIds } from '../../screens/service/service-facts.ts'
+import { listMaskedFactIds } from '../../screens/service/service-facts.ts'
 import type { Action } from '../../state/action.ts'
 import { notify, withNavigation, withView } from '../../state/change-state.ts'
 import { stay } from '../../state/effect.ts'
@@ -18,7 +18,7 @@ export const REVEAL: Action = {
   description: 'show masked values, also on the page of a service',
   barLabel: 'reveal',
   formatBarLabel: state => (isRevealed(state) ? 'mask' : 'reveal'),
-  run: state => stay(findInspectedDocument(state) === null ? toggleVariables(state) : toggleMasks(state)),
+  run: state => stay(findInspectedDocument(state) === null ? toggleServiceMasks(state) : toggleMasks(state)),
   isUseful: state => isRevealed(state) || countMaskedValues(state) > 0 || hasMaskedFacts(state),
 }
 
@@ -36,11 +36,11 @@ function hasMaskedFacts(state: State): boolean {
   const { focus } = currentView(state)
   return focus === 'spec-diff'
     ? hasSecretChanges(state)
-    : focus === 'service-facts' && listVariableFactIds(state).length > 0
+    : focus === 'service-facts' && listMaskedFactIds(state).length > 0
 }
 
-/** Toggles the masks on the page of a service. Goes to its variables, unless the user is looking at masked values. */
-function toggleVariables(state: State): State {
+/** Toggles the masks on the page of a service. Goes to the first masked value, unless the user is looking at one. */
+function toggleServiceMasks(state: State): State {
   const { screen, focus, selection } = currentView(state)
   if (state.past !== null) return notify(state, 'info', 'The values of variables are not recorded')
   if (screen.kind !== 'service')
@@ -50,9 +50,9 @@ function toggleVariables(state: State): State {
       `Open the service to see its variables${keyHint(state, 'open', key => `: press ${key}`)}`,
     )
   if (isRevealed(state) || (focus === 'spec-diff' && hasSecretChanges(state))) return toggleMasks(state)
-  const ids = listVariableFactIds(state)
+  const ids = listMaskedFactIds(state)
   const [first] = ids
-  if (first === undefined) return notify(state, 'info', 'This service has no variables')
+  if (first === undefined) return notify(state, 'info', 'Nothing is masked here')
   if (focus === 'service-facts' && ids.includes(selectedId(state, focus) ?? '')) return toggleMasks(state)
   return toggleMasks(
     withView(state, { focus: 'service-facts', filter: NO_FILTER, selection: { ...selection, 'service-facts': first } }),

@@ -3,6 +3,7 @@ import { formatCount } from '../../../basics/text.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
 import { documentText } from '../../screens/inspect/document-text.ts'
 import { findInspectedDocument, isRevealed } from '../../screens/inspect/inspected-document.ts'
+import { COMMAND_FIELDS } from '../../screens/inspect/mask-document.ts'
 import { filterLogLines } from '../../screens/logs/log-lines.ts'
 import { logOptionsOf } from '../../screens/logs/log-options.ts'
 import { logArea, maxTopIndex, topIndex } from '../../screens/logs/log-size.ts'
@@ -122,7 +123,9 @@ function copyDocumentPart(state: State): Copied | null {
   const shown = findInspectedDocument(state)
   if (shown?.object == null) return null
   const path = selectedId(state, 'inspect') ?? ''
-  const text = documentText(shown.object, shown.view, path)
+  // A command is copied as on the screen only if the user has selected the command itself.
+  const hidesCommands = !path.split('/').some(name => COMMAND_FIELDS.includes(name))
+  const text = documentText(shown.object, { ...shown.view, hidesCommands }, path)
   if (path === '') return { text, label: `the whole ${shown.ref.kind} as ${shown.view.format.toUpperCase()}` }
   const lines = text.trimEnd().split('\n').length
   return lines === 1 ? copyLine(text.trimEnd()) : { text, label: `${formatCount(lines, 'line')} at ${path}` }

@@ -29,8 +29,8 @@ const cachedLines = memoizePair(
 )
 const cachedMaskedDocuments = memoize((_object: object) => new Map<string, MaskedDocument>())
 
-function cacheByView<V>(cache: Map<string, V>, { kind, format, isRevealed }: DocumentView, compute: () => V): V {
-  const key = `${kind} ${format} ${isRevealed}`
+function cacheByView<V>(cache: Map<string, V>, view: DocumentView, compute: () => V): V {
+  const key = `${view.kind} ${view.format} ${view.isRevealed} ${view.hidesCommands}`
   const cached = cache.get(key)
   if (cached !== undefined) return cached
   const value = compute()

@@ -5,7 +5,7 @@ import type { DocumentValue, DocumentView } from './mask-document.ts'
 import { isContainer, yamlLines } from './yaml-lines.ts'
 
 /**
- * An object, or the part at `path`, as text to copy, save or open elsewhere. Masks the same values as the screen. A
+ * An object, or the part at `path`, as text to copy, save or open elsewhere. Masks the values as `view` says. A
  * string has no quotes, and a part has the indentation of a whole document.
  */
 export function documentText(object: object, view: DocumentView, path = ''): string {

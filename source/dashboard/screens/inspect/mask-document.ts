@@ -1,6 +1,9 @@
+import { isJsonObject } from '../../../basics/objects.ts'
 import type { ObjectKind } from '../../../swarm/api/references.ts'
+import { maskArguments } from '../../../swarm/masking/mask-arguments.ts'
 import { maskMessage } from '../../../swarm/masking/mask-message.ts'
-import { isSecretSetting, MASK, maskPasswords } from '../../../swarm/masking/masking.ts'
+import { maskSetting } from '../../../swarm/masking/mask-text.ts'
+import { MASK, NOT_RECORDED } from '../../../swarm/masking/masking.ts'
 import type { DocumentFormat } from '../../state/screen.ts'
 
 export type DocumentValue =
@@ -17,6 +20,8 @@ export type DocumentView = {
   readonly kind: ObjectKind
   readonly format: DocumentFormat
   readonly isRevealed: boolean
+  /** For the clipboard: masks every word of a command, because any of them can be a password. */
+  readonly hidesCommands?: boolean
 }
 
 /** An object as it may be shown. */
@@ -31,46 +36,64 @@ export type MaskedDocument = {
  * Masks the secret values of an object. All lines, copies and files are made from the result, so that no other code
  * decides what is secret.
  * - Masked: the values of environment variables, join tokens and keys.
- * - Labels and options: masked if the name says that they are secret, otherwise only the passwords in them.
- * - Errors and status messages: only the passwords in them.
+ * - Labels and options: as in a recording.
+ * - Commands, arguments, health checks, errors and status messages: only the passwords in them.
  * - The data of a secret stays masked even if `isRevealed`. The engine never sends it.
  * - The data of a config is decoded if it is text.
  */
-export function maskDocument(raw: unknown, { kind, format, isRevealed }: DocumentView): MaskedDocument {
+export function maskDocument(raw: unknown, { kind, format, isRevealed, hidesCommands }: DocumentView): MaskedDocument {
   let maskedCount = 0
   const decoded = kind === 'config' && format === 'yaml' ? decodeConfig(raw) : null
-  return { value: maskTree(raw, 'open', '', 0), maskedCount, decodedPath: decoded === null ? null : DATA_PATH }
+  const value = maskTree(raw, { secrecy: 'open', name: '', path: '', depth: 0 })
+  return { value, maskedCount, decodedPath: decoded === null ? null : DATA_PATH }
 
-  function maskTree(value: unknown, secrecy: Secrecy, path: string, depth: number): DocumentValue {
+  function maskTree(value: unknown, place: Place): DocumentValue {
+    const { secrecy, path, depth } = place
     if (depth > MAX_DEPTH) return `… more than ${MAX_DEPTH} levels deep`
-    if (Array.isArray(value)) return value.map((item, index) => maskTree(item, secrecy, `${path}/${index}`, depth + 1))
-    if (typeof value === 'object' && value !== null) {
-      return Object.fromEntries(
-        Object.entries(value).map(([name, item]) => [
-          name,
-          maskTree(item, secrecyOf(name, item, secrecy), `${path}/${name}`, depth + 1),
-        ]),
-      )
+    if (Array.isArray(value))
+      return value.map((item, index) => maskTree(item, { ...place, path: `${path}/${index}`, depth: depth + 1 }))
+    if (isJsonObject(value)) {
+      const fields = Object.entries(value).map(([name, item]) => {
+        const inner = { secrecy: secrecyOf(name, secrecy), name, path: `${path}/${name}`, depth: depth + 1 }
+        const isCommand = secrecy === 'open' && COMMAND_FIELDS.includes(name) && isTextList(item)
+        return [name, isCommand ? maskCommand(item, name === 'Args' ? value.Command : []) : maskTree(item, inner)]
+      })
+      return Object.fromEntries(fields)
     }
     if (path === DATA_PATH && decoded !== null) return decoded
-    return maskUnlessRevealed(value as DocumentValue, secrecy)
+    const leaf = value as DocumentValue
+    return leaf === null || (isRevealed && secrecy !== 'sealed') ? leaf : countMask(leaf, maskValue(leaf, place))
   }
 
-  function secrecyOf(name: string, item: unknown, parentSecrecy: Secrecy): Secrecy {
+  function secrecyOf(name: string, parentSecrecy: Secrecy): Secrecy {
     if (kind === 'secret' && name === 'Data') return 'sealed'
-    if (parentSecrecy === 'sealed' || parentSecrecy === 'secret') return parentSecrecy
     if (parentSecrecy === 'environment') return 'secret'
-    if (parentSecrecy === 'named' && isSecretSetting(name, typeof item === 'string' ? item : '')) return 'secret'
-    return SECRECY_BY_FIELD.get(name) ?? parentSecrecy
+    return parentSecrecy === 'open' ? (SECRECY_BY_FIELD.get(name) ?? 'open') : parentSecrecy
   }
 
-  function maskUnlessRevealed(value: DocumentValue, secrecy: Secrecy): DocumentValue {
-    if (value === null || (isRevealed && secrecy !== 'sealed')) return value
-    const maskedValue = maskValue(value, secrecy)
-    if (maskedValue !== value) maskedCount += 1
-    return maskedValue
+  function maskCommand(words: readonly string[], before: unknown): readonly DocumentValue[] {
+    if (isRevealed) return words
+    const masked = hidesCommands ? words.map(hideWord) : maskArguments(words, isTextList(before) ? before : [])
+    return words.map((word, index) => countMask(word, masked[index] ?? MASK))
+  }
+
+  function countMask(value: DocumentValue, masked: DocumentValue): DocumentValue {
+    if (masked !== value) maskedCount += 1
+    return masked
   }
 }
+
+/** The fields that have the words of a command. `Test` is that of a health check. */
+export const COMMAND_FIELDS: readonly string[] = ['Command', 'Args', 'Test']
+
+const isTextList = (value: unknown): value is readonly string[] =>
+  Array.isArray(value) && value.every(item => typeof item === 'string')
+
+/** Keeps the kind of a health check. */
+const hideWord = (word: string): string => (['CMD', 'CMD-SHELL', 'NONE', NOT_RECORDED].includes(word) ? word : MASK)
+
+/** The position of a value. `name`: of the nearest field. */
+type Place = { readonly secrecy: Secrecy; readonly name: string; readonly path: string; readonly depth: number }
 
 /** `named`: users choose these fields, and the names say which are secret. `sealed`: cannot be revealed. */
 type Secrecy = 'open' | 'environment' | 'message' | 'named' | 'secret' | 'sealed'
@@ -87,7 +110,7 @@ const SECRECY_BY_FIELD: ReadonlyMap<string, Secrecy> = new Map([
   ['SigningCAKey', 'secret'],
 ])
 
-function maskValue(value: DocumentValue, secrecy: Secrecy): DocumentValue {
+function maskValue(value: DocumentValue, { secrecy, name }: Place): DocumentValue {
   switch (secrecy) {
     case 'open':
       return value
@@ -96,7 +119,7 @@ function maskValue(value: DocumentValue, secrecy: Secrecy): DocumentValue {
     case 'message':
       return typeof value === 'string' ? maskMessage(value) : value
     case 'named':
-      return typeof value === 'string' ? maskPasswords(value) : value
+      return typeof value === 'string' ? maskSetting(name, value) : value
     case 'secret':
     case 'sealed':
       return MASK

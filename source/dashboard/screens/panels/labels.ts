@@ -1,23 +1,22 @@
 import { formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
-import { maskSetting } from '../../../swarm/masking/masking.ts'
+import { maskSetting } from '../../../swarm/masking/mask-text.ts'
 import { span } from '../../../text/row.ts'
 import { QUIET } from '../../../text/theme/theme.ts'
 import { type Fact, heading } from '../../components/facts/fact.ts'
 import type { Column } from './column.ts'
 
 /** A section with one line for each label. Empty if there are none. */
-export function labelFacts(title: string, labels: Readonly<Record<string, string>>): readonly Fact[] {
-  const entries = Object.entries(labels)
-  if (entries.length === 0) return []
-  return [
-    heading(title),
-    ...entries.map(([name, value]) => ({
+export function labelFacts(title: string, labels: Labels, showsValues = false): readonly Fact[] {
+  const lines = Object.entries(labels).map(([name, value]): Fact => {
+    const shown = showsValues ? value : maskSetting(name, value)
+    return {
       id: `${title} ${name}`,
       label: name,
-      parts: [value === '' ? span('(no value)', QUIET) : span(maskSetting(name, value))],
-      copies: value === '' ? name : `${name}=${maskSetting(name, value)}`,
-    })),
-  ]
+      parts: [value === '' ? span('(no value)', QUIET) : span(shown)],
+      copies: value === '' ? name : `${name}=${shown}`,
+    }
+  })
+  return lines.length === 0 ? [] : [heading(title), ...lines]
 }
 
 type Labels = Readonly<Record<string, string>>

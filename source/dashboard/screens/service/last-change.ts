@@ -35,7 +35,9 @@ export function lastChangeFacts(state: State): readonly Fact[] {
 export function hasSecretChanges(state: State): boolean {
   const { present, previous } = findShownService(state)?.service.specs ?? {}
   return (
-    state.past === null && previous != null && listSettingChanges(previous, present).some(({ isSecret }) => isSecret)
+    state.past === null &&
+    previous != null &&
+    listSettingChanges(previous, present).some(({ masked }) => masked !== null)
   )
 }
 
@@ -54,9 +56,9 @@ const factsOf = memoizeLast(
           ? NOTHING_DIFFERS[whyNothingDiffers(previous, present)]
           : `${formatCount(changed, 'setting')} changed`,
         span(isRolledBack(entry) ? '  by the rollback' : '', QUIET),
-        span(settings.some(setting => setting.isSecret && isChanged(setting)) ? maskHint : '', QUIET),
+        span(settings.some(setting => setting.masked !== null && isChanged(setting)) ? maskHint : '', QUIET),
       ),
-      ...settingLines(showsValues ? settings.map(setting => ({ ...setting, isSecret: false })) : settings),
+      ...settingLines(showsValues ? settings.map(setting => ({ ...setting, masked: null })) : settings),
     ]
   },
 )
@@ -109,11 +111,13 @@ const unchangedLine = (count: number, before: string): Fact => ({
   parts: [span(`  ${formatCount(count, 'setting')} unchanged`, QUIET)],
 })
 
-function changeLines({ title, before, after, isSecret }: SettingChange): readonly Fact[] {
-  if (isSecret && before !== null && after !== null) {
+function changeLines(change: SettingChange): readonly Fact[] {
+  const { title } = change
+  const { before, after } = change.masked ?? change
+  if (before === MASK && after === MASK) {
     return [{ id: `~ ${title}`, label: '', parts: [span(`~ ${title}=${MASK} → ${MASK}`, WARNING)] }]
   }
-  const formatValue = (value: string) => (isSecret ? `=${MASK}` : value === '' ? '' : `: ${value}`)
+  const formatValue = (value: string) => (value === MASK ? `=${MASK}` : value === '' ? '' : `: ${value}`)
   return [
     ...(before === null
       ? []

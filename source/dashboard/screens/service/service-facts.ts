@@ -9,7 +9,9 @@ import { readVariables } from '../../../operations/service-edit/variables.ts'
 import type { ObjectKind } from '../../../swarm/api/references.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { formatAge } from '../../../swarm/cluster/docker-format.ts'
-import { MASK, maskSetting, NOT_RECORDED } from '../../../swarm/masking/masking.ts'
+import { maskArguments } from '../../../swarm/masking/mask-arguments.ts'
+import { maskSetting } from '../../../swarm/masking/mask-text.ts'
+import { MASK, NOT_RECORDED } from '../../../swarm/masking/masking.ts'
 import { removeDigest } from '../../../swarm/rules/images.ts'
 import type { Mount } from '../../../swarm/snapshot/mount.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
@@ -67,16 +69,16 @@ const factsOf = memoizeLast(
       ...placementFacts(entry, cluster),
       ...networkFacts(service, networks),
       ...fileFacts(service),
-      ...containerFacts(service, supportsStartInterval(cluster)),
+      ...containerFacts(service, supportsStartInterval(cluster), showsValues),
       ...variableFacts(service, showsValues, maskHint),
       ...resourceFacts(service),
-      ...lifecycleFacts(service.settings, service.restartCondition),
+      ...lifecycleFacts(service.settings, service.restartCondition, showsValues),
       heading('Update'),
       ...updateSettingFacts('update', service.settings.updateConfig),
       heading('Rollback'),
       ...updateSettingFacts('rollback', service.settings.rollbackConfig),
-      ...labelFacts('Labels', service.labels),
-      ...labelFacts('Container labels', service.settings.containerLabels),
+      ...labelFacts('Labels', service.labels, showsValues),
+      ...labelFacts('Container labels', service.settings.containerLabels, showsValues),
     ]
   },
 )
@@ -175,11 +177,11 @@ const formatMountedPath = (kind: ObjectKind, target: string): string =>
 const supportsStartInterval = ({ nodes }: Cluster): boolean =>
   nodes.every(({ node }) => node.engineVersion === '' || Number.parseInt(node.engineVersion, 10) >= 25)
 
-function containerFacts({ settings }: Service, hasStartInterval: boolean): readonly Fact[] {
+function containerFacts({ settings }: Service, hasStartInterval: boolean, showsValues: boolean): readonly Fact[] {
   const { command, args, user, workingDirectory, hostname, hosts, nameServers, isReadOnly } = settings
   const facts = [
-    ...textFact('command', command.map(quoteWord).join(' ')),
-    ...textFact('arguments', args.map(quoteWord).join(' ')),
+    ...textFact('command', (showsValues ? command : maskArguments(command)).map(quoteWord).join(' ')),
+    ...textFact('arguments', (showsValues ? args : maskArguments(args, command)).map(quoteWord).join(' ')),
     ...textFact('user', user),
     ...textFact('directory', workingDirectory),
     ...textFact('hostname', hostname),
@@ -189,7 +191,7 @@ function containerFacts({ settings }: Service, hasStartInterval: boolean): reado
     ),
     ...textFact('name servers', nameServers.join(' ')),
     ...(isReadOnly ? [fact('root file system', span('read-only'))] : []),
-    ...healthCheckFacts(settings.healthCheck, hasStartInterval),
+    ...healthCheckFacts(settings.healthCheck, hasStartInterval, showsValues),
   ]
   return facts.length === 0 ? [] : [CONTAINER_HEADING, ...facts]
 }
@@ -206,21 +208,25 @@ function variableFacts(service: Service, showsValues: boolean, maskHint: string)
   return lines.length === 0 ? [] : [heading(VARIABLES_TITLE, span(maskHint, QUIET)), ...factList('environment', lines)]
 }
 
-/** The lines of the variables that the user can reveal. */
-export function listVariableFactIds(state: State): readonly string[] {
-  const entry = state.past === null ? findShownService(state) : null
-  return entry === null ? [] : variableFacts(entry.service, false, '').map(({ id }) => id)
+/** The lines whose values the user can reveal. */
+export function listMaskedFactIds(state: State): readonly string[] {
+  const facts = state.past === null ? serviceFacts(state) : []
+  return facts.filter(({ parts }) => parts.some(part => 'text' in part && part.text.includes(MASK))).map(({ id }) => id)
 }
 
 const textFact = (label: string, text: string): readonly Fact[] => (text === '' ? [] : [fact(label, span(text))])
 
 const quoteWord = (word: string): string =>
-  /^[\w@%+=:,./-]+$/.test(word) || word === NOT_RECORDED ? word : `'${word.replaceAll("'", "'\\''")}'`
+  /^[\w@%+=:,./•-]+$/.test(word) || word === NOT_RECORDED ? word : `'${word.replaceAll("'", "'\\''")}'`
 
 /** Shows the engine's defaults for values that the service does not set. Source: moby/moby daemon/health.go */
-export function healthCheckFacts(check: HealthCheck | null, hasStartInterval: boolean): readonly Fact[] {
+export function healthCheckFacts(
+  check: HealthCheck | null,
+  hasStartInterval: boolean,
+  showsValues = false,
+): readonly Fact[] {
   if (check === null) return []
-  const [kind, ...command] = check.test
+  const [kind, ...command] = showsValues ? check.test : maskArguments(check.test)
   if (kind === 'NONE') return [fact('health check', span('disabled'))]
   const test = kind === undefined ? 'from the image' : kind === NOT_RECORDED ? kind : command.join(' ')
   const { timeoutMs, retries, startPeriodMs } = check
@@ -275,7 +281,11 @@ export const formatAmounts = ({ nanoCpus, memoryBytes }: Resources): readonly st
   ...(memoryBytes === 0 ? [] : [formatMemory(memoryBytes)]),
 ]
 
-function lifecycleFacts(settings: ServiceSettings, condition: Service['restartCondition']): readonly Fact[] {
+function lifecycleFacts(
+  settings: ServiceSettings,
+  condition: Service['restartCondition'],
+  showsValues: boolean,
+): readonly Fact[] {
   const { stopGraceMs, stopSignal, logDriver } = settings
   return [
     heading('Lifecycle'),
@@ -292,7 +302,7 @@ function lifecycleFacts(settings: ServiceSettings, condition: Service['restartCo
             'log options',
             Object.entries(logDriver.options).map(([name, value]) => ({
               name,
-              parts: [span(`${name}=${maskSetting(name, value)}`)],
+              parts: [span(`${name}=${showsValues ? value : maskSetting(name, value)}`)],
             })),
           ),
         ]),

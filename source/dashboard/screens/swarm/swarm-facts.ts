@@ -8,7 +8,7 @@ import { findJoinAddress, formatJoinCommand } from '../../../operations/membersh
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { findUnrotatedNodes } from '../../../swarm/cluster/root-rotation.ts'
-import { maskSetting } from '../../../swarm/masking/masking.ts'
+import { maskSetting } from '../../../swarm/masking/mask-text.ts'
 import { DEFAULT_DATA_PATH_PORT } from '../../../swarm/rules/overlay.ts'
 import { type RootCertificate, readSwarmSettings, type SwarmSettings } from '../../../swarm/snapshot/swarm-settings.ts'
 import { span } from '../../../text/row.ts'

@@ -85,3 +85,28 @@ test('numbers have units where that is exact', () => {
     "'1000000000' 10s 1m30s 1000000001 0444 0.5 512M 0.125 200000001",
   )
 })
+
+test('a masked argument keeps its own value, or is an error if that is unclear', () => {
+  const editArguments = (Args: readonly string[], edit: (file: string) => string) => {
+    const original = { TaskTemplate: { ContainerSpec: { Args } } }
+    const parsed = parseSpecFile(edit(formatSpecFile(original)), original)
+    return parsed.text ?? parsed.spec.TaskTemplate.ContainerSpec.Args.join(' ')
+  }
+  const removeOption = (name: string) => (file: string) =>
+    file.replace(new RegExp(`.*${name}.*\n.*\n(?![^]*${name})`), '')
+  const Args = ['--requirepass', 'first', '--token', 'second', '--port', '80']
+  assert.equal(
+    editArguments(Args, file => file.replace('80', '81')),
+    '--requirepass first --token second --port 81',
+  )
+  assert.equal(editArguments(Args, removeOption('--token')), '--requirepass first --port 80')
+  assert.equal(editArguments(Args, removeOption('--requirepass')), '--token second --port 80')
+  assert.match(
+    editArguments(Args, file => file.replace('--token', '--other')),
+    /^Args needs the whole value/,
+  )
+  assert.match(
+    editArguments(['--token', 'first', '--token', 'second'], removeOption('--token')),
+    /^Args needs the whole/,
+  )
+})

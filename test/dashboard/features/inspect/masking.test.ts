@@ -34,7 +34,7 @@ test('options and labels are masked if their names are secret or their values co
     Labels: { 'traefik.auth.password': MASK, tier: 'front', API_KEY: MASK, 'registry.auth': 'true' },
   })
   assert.deepEqual(masked('volume', { Options: { o: 'addr=10.0.0.1,username=me,password=pw,rw' } }).value, {
-    Options: { o: `addr=10.0.0.1,username=me,password=${MASK},rw` },
+    Options: { o: `addr=10.0.0.1,username=me,password=${MASK}` },
   })
 })
 

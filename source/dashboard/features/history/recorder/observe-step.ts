@@ -5,7 +5,7 @@ import { limitTextLength, maskRecordedText } from '../../../../recording/mask-te
 import { diffJson } from '../../../../recording/patch.ts'
 import { RECORDED_RESOURCES, type RecordedResource } from '../../../../recording/record-state.ts'
 import type { ApiReading } from '../../../../swarm/api/info.ts'
-import { maskSettingStrictly } from '../../../../swarm/masking/mask-text.ts'
+import { maskSetting } from '../../../../swarm/masking/mask-text.ts'
 import type { AppEvent } from '../../../state/event.ts'
 import { findReadingSource } from '../../../state/hosts.ts'
 import { maskedHost, readingFactsOf } from '../../../state/reading-facts.ts'
@@ -121,6 +121,4 @@ const isLabels = (value: unknown): value is Labels =>
   isJsonObject(value) && Object.values(value).every(inner => typeof inner === 'string')
 
 const maskLabels = (labels: Labels): Labels =>
-  Object.fromEntries(
-    Object.entries(labels).map(([name, value]) => [name, limitTextLength(maskSettingStrictly(name, value))]),
-  )
+  Object.fromEntries(Object.entries(labels).map(([name, value]) => [name, limitTextLength(maskSetting(name, value))]))
