@@ -5,14 +5,13 @@ export const PLANNABLE_OBJECTS = ['stack', 'service', 'node', 'swarm', 'network'
 
 /**
  * Returns the words after `docker` and its own options, or a sentence if a plan must not run the command. The sentence
- * quotes no word, because a word can be a password. `planPrefix`: how the user asks for a plan, such as `:plan`.
+ * quotes no word, because a word can be a password. `example`: how the user asks for a plan.
  */
 export function findPlannableWords(
   command: readonly string[],
-  planPrefix = 'swarmtop plan --',
+  example = 'swarmtop plan -- docker stack deploy …',
 ): readonly string[] | string {
   const [program = '', ...args] = command
-  const example = `${planPrefix} docker stack deploy …`
   if (program.startsWith('docker ')) return `The command is one word: remove its quotes, as in ${example}`
   if (program.split('/').at(-1) !== 'docker')
     return `A plan runs only docker: plan the docker command alone, as in ${example}`
@@ -20,9 +19,8 @@ export function findPlannableWords(
   const start = tokens.find(({ kind }) => kind === 'positional')?.index ?? args.length
   const { host, context } = parseArgs({ args: args.slice(0, start), options: DOCKER_OPTIONS, strict: false }).values
   if (host !== undefined || context !== undefined)
-    return "A plan can't run docker with another host or context: connect swarmtop to it instead"
-  if (!PLANNABLE_OBJECTS.includes(args[start] ?? ''))
-    return `A plan runs only docker's commands for a swarm: ${PLANNABLE_OBJECTS.join(', ')}`
+    return 'A plan refuses docker with another host or context: connect swarmtop to it'
+  if (!PLANNABLE_OBJECTS.includes(args[start] ?? '')) return `A plan runs only docker ${PLANNABLE_OBJECTS.join('|')}`
   return args.slice(start)
 }
 

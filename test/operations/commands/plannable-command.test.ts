@@ -27,7 +27,7 @@ test('a plan refuses other programs, and does not repeat their words', () => {
 
 test('a plan refuses the other commands of docker', () => {
   for (const line of ['', '--version', 'run a', 'push a', 'compose up', 'login', 'context use a', '--config stack run'])
-    assert.match(find(`docker ${line}`.trim()), /^A plan runs only docker's commands for a swarm: stack, /, line)
+    assert.match(find(`docker ${line}`.trim()), /^A plan runs only docker stack\|service/, line)
 })
 
 test('a plan refuses every spelling of another engine', () => {
@@ -36,5 +36,5 @@ test('a plan refuses every spelling of another engine', () => {
     ...['--host x', '--host=x', '--host=', '--tls --host x', '--log-level debug --host x', '--tlskey node --host x'],
     ...['-c x', '-cx', '-c=x', '-Dcx', '-l=debug -c x', '--context x', '--context=x', '--debug=true --context x'],
   ])
-    assert.match(find(`docker ${options} node ls`), /^A plan can't run docker with another host or context/, options)
+    assert.match(find(`docker ${options} node ls`), /^A plan refuses docker with another host or context/, options)
 })

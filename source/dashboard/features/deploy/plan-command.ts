@@ -49,7 +49,7 @@ export const PLAN_COMMANDS: readonly PromptCommand[] = [
 
 function planTypedCommand(state: State, text: string): Step {
   const line = text.trim().replace(/^--\s+/, '')
-  const plannable = findPlannableWords(splitTypedWords(line), ':plan')
+  const plannable = findPlannableWords(splitTypedWords(line), ':plan docker …')
   if (typeof plannable === 'string') return warn(state, plannable)
   const words = splitArguments(line)
   if (!Array.isArray(words)) return warn(state, `${words.argument} ${words.text}`)

@@ -419,9 +419,9 @@ test('Z explains itself if no deploy has failed', () => {
 })
 
 for (const [line, notice] of [
-  ['./migrate.sh', /^A plan runs only docker: .* :plan docker stack deploy/],
+  ['./migrate.sh', /^A plan runs only docker: .* :plan docker …$/],
   ['sudo docker service rm other', /^A plan runs only docker: /],
-  ['docker run alpine', /^A plan runs only docker's commands for a swarm/],
+  ['docker run alpine', /^A plan runs only docker stack\|/],
   ['docker --context prod service rm other', /another host or context/],
   ['docker service ls && ./migrate.sh', /^& needs a shell/],
   ['docker service rm $(./migrate.sh)', /^\$\( needs a shell/],
