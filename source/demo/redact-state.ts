@@ -9,7 +9,7 @@ import type { Navigation, State } from '../dashboard/state/state.ts'
 import { formatJournalCommand } from '../operations/commands/journal-command.ts'
 import type { EditService } from '../operations/edit-service.ts'
 import { isOwnCommand, mapWorkCommands } from '../operations/maintenance/node-work.ts'
-import { formatDockerCommand } from '../operations/operation.ts'
+import { formatDockerCommand, withoutSecrets } from '../operations/operation.ts'
 import { rewordQuestion } from '../operations/questions/summary.ts'
 import { RECORDERS } from '../recording/allowed-fields.ts'
 import { recordState } from '../recording/record-state.ts'
@@ -122,17 +122,27 @@ function redactQuestion(state: State): State {
   const { operations, reading } = state.swarm
   const open = operations.question
   if (open === null) return state
-  const { request } = open
-  const { action } = open.question
   const question = {
     ...rewordQuestion(open.question, ({ recorded }) => recorded),
-    ...(action.kind === 'edit-service' && {
-      commands: reading === null ? [] : [formatMaskedEdit(action, reading.cluster)],
-    }),
-    ...(request.kind === 'command' &&
-      request.command.kind === 'other' && { commands: [formatJournalCommand(request.command.words) ?? NOT_RECORDED] }),
+    commands: redactCommands(open, reading?.cluster ?? null),
   }
   return withSwarm(state, { operations: { ...operations, question: { ...open, question, isRevealed: false } } })
+}
+
+/** The commands of a question, without typed arguments and variables. */
+function redactCommands(
+  { request, question: { action, commands } }: OpenQuestion,
+  cluster: Cluster | null,
+): readonly string[] {
+  if (request.kind === 'command' && request.command.kind === 'other')
+    return [formatJournalCommand(request.command.words) ?? NOT_RECORDED]
+  if (action.kind !== 'create-service' && action.kind !== 'edit-service') return commands
+  if (cluster === null) return []
+  return [
+    action.kind === 'edit-service'
+      ? formatMaskedEdit(action, cluster)
+      : formatDockerCommand(withoutSecrets(action), cluster),
+  ]
 }
 
 const formatMaskedEdit = ({ revealed: _, ...operation }: EditService, cluster: Cluster): string =>

@@ -21,6 +21,7 @@ export function findPlannableWords(
   if (host !== undefined || context !== undefined)
     return 'A plan refuses docker with another host or context: connect swarmtop to it'
   if (!PLANNABLE_OBJECTS.includes(args[start] ?? '')) return `A plan runs only docker ${PLANNABLE_OBJECTS.join('|')}`
+  if (args[start + 1]?.startsWith('-')) return `A plan needs the subcommand before its options, as in ${example}`
   return args.slice(start)
 }
 

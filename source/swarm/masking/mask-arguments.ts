@@ -13,12 +13,20 @@ export function maskArguments(words: readonly string[], before: readonly string[
   if (masked.length !== line.length) return words.map(() => MASK)
   return words.map((word, index) => {
     const inLine = masked[before.length + index] ?? MASK
-    return maskGenerated(inLine === toPlainWord(word) ? maskMessage(word) : inLine)
+    return maskGenerated(inLine === toPlainWord(word) ? maskScript(word) : inLine)
   })
 }
 
-/** A word with spaces or quotes is either one password or a script. In the line, a placeholder follows its option. */
-const toPlainWord = (word: string): string =>
-  /^[^\s'"`]+$/.test(word) ? word : `${JOINED_OPTION.exec(word)?.[0] ?? ''}value1`
+/** An option and its value can stand in two lines that a backslash joins. */
+function maskScript(script: string): string {
+  const joined = script.replace(/\\\n\s*/g, ' ')
+  const masked = maskMessage(joined)
+  return masked === joined ? script : masked
+}
 
-const JOINED_OPTION = /^(?:--?[\w.-]+=|-p)/
+/** A word with spaces or quotes is either one password or a script. In the line, a placeholder follows its name. */
+const toPlainWord = (word: string): string =>
+  /^[^\s'"`]+$/.test(word) ? word : `${NAME_OF_VALUE.exec(word)?.[0] ?? ''}value1`
+
+/** `--password=`, `PASSWORD=`, `-p`, or the user in `curl -u me:x`. */
+const NAME_OF_VALUE = /^(?:[\w.-]+[=:]|-p)/

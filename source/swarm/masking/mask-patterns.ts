@@ -31,7 +31,7 @@ const passwordAfter = (words: RegExp): RegExp =>
   new RegExp(`(${words.source}${QUOTE.source})${WORD_WITH_DIGIT.source}`, 'gi')
 
 const QUOTE = /\\*["']?/
-const WORD_WITH_DIGIT = /(?!•)(?=[^\s"'`\\\d]*\d)(?=[^\s"'`\\a-z]*[a-z])[^\s"'`\\]{6,}/
+const WORD_WITH_DIGIT = /(?!•|--[a-z])(?=[^\s"'`\\\d]*\d)(?=[^\s"'`\\a-z]*[a-z])[^\s"'`\\]{6,}/
 
 export const PRIVATE_KEY = /()-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g
 
@@ -67,7 +67,7 @@ const SECRET_PATTERNS: readonly RegExp[] = Object.values({
 
   // Rules of Traefik: ``Header(`X-Api-Key`, `x`)``, and in version 2 ``Query(`token=x`)``. Any name can have a secret.
   valueInRule:
-    /(\b(?:Headers?|Query)(?:Regexp)?\( *\\*[`"][^`"=]{1,200}(?:=|[`"] *, *\\*[`"]))(?!•+\\*[`"] *\)).+?(?=\\*[`"] *\)|$)/gi,
+    /(\b(?:Headers?|Query)(?:Regexp)?\(\s*\\*[`"][^`"=]{1,200}(?:=|[`"]\s*,\s*\\*[`"]))(?!•+\\*[`"]\s*\)).+?(?=\\*[`"]\s*\)|$)/gis,
 
   // SQL, `.netrc`, XML, lines of a configuration
   quotedSqlPassword: /(\bidentified (?:with \w{1,64} )?by +\\*(["']))(?!•).*?(?=\\*\2|$)/gi,

@@ -55,14 +55,14 @@ const REQUEST_HEADER_NAME = /customrequestheaders(?!\.x-forwarded-(?:proto|port|
 
 /** Such as `users=admin:x,ops:y` and `login=admin / x`. */
 const ACCOUNT_NAME = /(?:^|[._-])(?:users|logins?)$/i
-const ACCOUNT = /([\w.@-]+(?::|\/| \/ | ))[^\s,;]+/g
+const ACCOUNT = /(?<![\w.@-])([\w.@-]+(?::|\/| \/ | ))[^\s,;]+/g
 /** `sso.login=https://login.example.com` does not contain an account. */
 const WEB_ADDRESS = /^https?:\/\/[^\s,;]+$/
 
 /** Labels for Caddy whose secret follows a provider or a header: `caddy.tls.dns=cloudflare x`. */
 const CADDY_SECRET_NAME = /(?:tls\.dns|acme_dns|header_up(?:_\d+)?)$/
-/** The word before the secret. A placeholder such as `{remote_host}` is no secret. */
-const CADDY_SUBJECT = /^\s*\S+\s+(?!\{[\w.]+\}$)(?=\S)/
+/** The word before the secret. `X-Forwarded-Proto` and a placeholder such as `{remote_host}` have none. */
+const CADDY_SUBJECT = /^\s*(?!X-Forwarded-)\S+\s+(?!\{[\w.-]+\}$)(?=\S)/
 
 /**
  * Masks a docker command from swarmtop's journal word by word, so that the user can still paste it: bash does not start

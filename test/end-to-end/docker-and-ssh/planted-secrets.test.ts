@@ -200,6 +200,10 @@ describe('a secret in each field of a service', {
     await dashboard.press('esc esc')
     await dashboard.enter(':plan docker service update --args planted4plainargument shop_vault')
     await look('a typed command', /Run this command/)
+    await dashboard.press('esc')
+    await dashboard.enter(':create --name other --health-cmd planted4plaincheck vault:1 run planted4plainargument')
+    await dashboard.press('?')
+    await look('a new service', /Create .*other/)
   })
 
   test('reaches neither the output of a command nor a file', async t => {

@@ -38,3 +38,8 @@ test('a plan refuses every spelling of another engine', () => {
   ])
     assert.match(find(`docker ${options} node ls`), /^A plan refuses docker with another host or context/, options)
 })
+
+test('a plan refuses options that hide the subcommand, on which its masks depend', () => {
+  for (const line of ['docker service -d create app', 'docker stack --orchestrator swarm config'])
+    assert.match(find(line), /^A plan needs the subcommand before its options/)
+})

@@ -200,18 +200,17 @@ function readItems(edited: readonly unknown[], part: Part, problems: EditProblem
 }
 
 /**
- * A masked word of a command keeps its value only if it is clear which one that is: the word occurs as often as before,
- * and a bare mask still follows its option.
+ * A masked word of a command keeps its value only if it is clear which one that is: it occurs once in both files. A
+ * bare mask is identified by the option before it.
  */
 function readWords(edited: readonly unknown[], part: Part, problems: EditProblem[]): readonly unknown[] {
-  const written: readonly unknown[] = Array.isArray(part.written) ? part.written : []
-  const words = edited.map((word, index) => {
-    const findPlaces = (list: readonly unknown[]): readonly number[] =>
-      [...list.keys()].filter(at => list[at] === word && (word !== MASK || list[at - 1] === edited[index - 1]))
-    const [before, after] = [findPlaces(written), findPlaces(edited)]
-    const match = before.length === after.length ? before[after.indexOf(index)] : undefined
-    const path = [...part.path, index]
-    return readPart({ ...selectPart(part, match ?? -1), edited: word, field: undefined, path }, problems)
+  const identify = (list: readonly unknown[]): readonly unknown[] =>
+    list.map((word, at) => (word === MASK ? JSON.stringify([list[at - 1], list[at + 1] === MASK]) : word))
+  const [before, after] = [identify(Array.isArray(part.written) ? part.written : []), identify(edited)]
+  const words = after.map((key, index) => {
+    const isUnique = [before, after].every(keys => keys.indexOf(key) === keys.lastIndexOf(key))
+    const match = selectPart(part, isUnique ? before.indexOf(key) : -1)
+    return readPart({ ...match, edited: edited[index], field: undefined, path: [...part.path, index] }, problems)
   })
   return words.filter(word => word !== undefined)
 }

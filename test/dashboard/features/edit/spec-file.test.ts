@@ -109,4 +109,9 @@ test('a masked argument keeps its own value, or is an error if that is unclear',
     editArguments(['--token', 'first', '--token', 'second'], removeOption('--token')),
     /^Args needs the whole/,
   )
+  const twoUsers = ['--user', 'ann', '--password', 'first', '--user', 'bob', '--password', 'second']
+  const swapUsers = (file: string) => file.replace(/\b(?:ann|bob)\b/g, user => (user === 'ann' ? 'bob' : 'ann'))
+  assert.match(editArguments(twoUsers, swapUsers), /^Args needs the whole/)
+  const removeMask = (file: string) => file.replace(/.*- •••\n/, '')
+  assert.match(editArguments(['--token', 'first', 'xK4mQ9vB2nL7pZ'], removeMask), /^Args needs the whole/)
 })
