@@ -119,7 +119,7 @@ describe('a confirmation', () => {
   })
 
   test('keeps a further risk in sight in its details when many services stay down', async t => {
-    const dashboard = await startDashboard(t, 'real-stacks', NARROW)
+    const dashboard = await startDashboard(t, 'real-stacks', { ...NARROW, rows: 27 })
     await dashboard.enter(':drain prod-db-fsn1-01')
     await dashboard.pass(1000)
     await dashboard.press('?')

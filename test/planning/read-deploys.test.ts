@@ -22,6 +22,7 @@ const DB = {
   ignoredKeys: ['restart', 'depends_on'],
   relativePaths: ['./conf', `\${PWD:-.}/a`, './logs'],
   emptyVariables: ['$DB_USER', '$DB_PASSWORD', '$EMPTY', 'a variable in PASSWORD'],
+  hasEnvFile: false,
   interpolatedNames: ['URL', 'FINE', 'PASSWORD'],
 }
 
@@ -56,3 +57,11 @@ for (const [name, words, content, expected] of [
     assert.deepEqual(await readDeployedServices(command, { TOKEN: 'hunter2', EMPTY: '' }), expected)
   })
 }
+
+test('a file .env beside the stack file is noticed, and gives no variable a value', async t => {
+  const folder = temporaryFolder(t)
+  writeFileSync(join(folder, 'stack.yml'), STACK)
+  writeFileSync(join(folder, '.env'), 'DB_USER=shop')
+  const command = ['stack', 'deploy', '-c', join(folder, 'stack.yml'), 'shop']
+  assert.deepEqual(await readDeployedServices(command, { TOKEN: 'hunter2' }), [{ ...DB, hasEnvFile: true }])
+})

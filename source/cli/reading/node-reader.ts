@@ -28,7 +28,7 @@ export type NodeReader = {
   readonly close: () => string | null
 }
 
-/** `mayLogIn`: otherwise no node is read. Neither are the nodes of a simulated copy, whose answers are invented. */
+/** `mayLogIn`: otherwise only the connected engine is asked, and only for its images and volumes. */
 type ReaderOptions = {
   readonly engines: Engines
   readonly options: Options
@@ -45,13 +45,13 @@ export function openNodeReader(
   const links = createNodeLinks(engines, { rules: options.nodeRules, environment: process.env }, SYSTEM_CLOCK)
   const problems = new Map<ClusterNode, string>()
 
-  /** By node ID. A node that has failed is not tried again. */
+  /** By node ID. A node that has failed is not tried again. A simulated copy would invent its answers. */
   async function readEach<T>(
     activity: string,
     wanted: readonly ClusterNode[],
     read: (link: NodeLink, entry: ClusterNode, signal: AbortSignal) => Promise<EngineResult<T>>,
   ): Promise<ReadonlyMap<string, T>> {
-    const nodes = mayLogIn && !cluster.snapshot.isSimulatedCopy ? wanted.filter(entry => !problems.has(entry)) : []
+    const nodes = cluster.snapshot.isSimulatedCopy ? [] : wanted.filter(entry => !problems.has(entry))
     const remaining = nodes.entries()
     const answers = new Map<string, T>()
     const readRemaining = async (): Promise<void> => {
@@ -74,7 +74,7 @@ export function openNodeReader(
 
   return {
     measureMemory: async () => {
-      const busy = cluster.nodes.filter(({ running }) => running > 0)
+      const busy = cluster.nodes.filter(({ running }) => mayLogIn && running > 0)
       const usage = await readEach('Measuring memory', busy, (link, entry, signal) =>
         link.readUsage(listTaskContainers(entry), signal),
       )
@@ -87,7 +87,9 @@ export function openNodeReader(
       const { images } = listNeeds()
       if (images.length > 0) showProgress(`Asking the registries for ${formatCount(images.length, 'image')}`)
       await askRegistries(engines.at(host), images, SYSTEM_CLOCK, (image, status) => registry.set(image, { status }))
-      const needed = listNeeds().nodeIds.flatMap(id => cluster.nodeById.get(id) ?? [])
+      const needed = listNeeds()
+        .nodeIds.flatMap(id => cluster.nodeById.get(id) ?? [])
+        .filter(({ isSelf }) => isSelf || mayLogIn)
       const nodes = await readEach('Reading images and volumes', needed, ({ client }, entry, signal) =>
         readInventory(client, listServiceContainers(entry), signal),
       )

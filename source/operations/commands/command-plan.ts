@@ -50,6 +50,7 @@ export type PlanAdvice = {
     | 'unpinned-volume'
     | 'relative-path'
     | 'ignored-key'
+    | 'left-service'
     | 'existing-problem'
   readonly services: readonly string[]
   /** The variables, constraints, limits, volumes, paths, keys, or the error. */
@@ -129,7 +130,7 @@ export type PlannedProblem = {
     | 'image'
   readonly text: string
   /** The data of the risk behind the problem, for the question. `toPlanJson` leaves it out. */
-  readonly risk?: Pick<Risk, 'kind' | 'durationMs' | 'isCertain'>
+  readonly risk?: Pick<Risk, 'kind' | 'durationMs' | 'isCertain' | 'harmsStore'>
   /** The service had this problem before, so the advice has it too. `toPlanJson` leaves it out. */
   readonly isExisting?: true
   /** The registry has refused the image, and the command has sent no login. `toPlanJson` leaves it out. */

@@ -1,6 +1,7 @@
 import { A_MOMENT, formatRoughDuration } from '../../basics/durations.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
+import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import { formatTolerance, formatToleranceChange } from '../consequences/tolerance.ts'
 import { type CommandPlan, isAffected, judgePlan, type PlanResult } from './command-plan.ts'
 import { explainPlannedObject, formatObjectName, type PlanEntry } from './explain-planned-object.ts'
@@ -13,7 +14,7 @@ export type PlanText = {
   readonly entries: readonly PlanEntry[]
   /** `4 services unchanged`; `''` if the command sends no unchanged object. */
   readonly unchanged: string
-  /** The duration and the quorum. Empty if the plan has failed, or if nothing changes. */
+  /** The duration, the quorum, and how to accept an error. Empty if the plan has failed, or if nothing changes. */
   readonly notes: readonly string[]
   /** `the swarm changes`. */
   readonly verdict: string
@@ -82,7 +83,12 @@ function listNotes(plan: CommandPlan): readonly string[] {
   const { before, after } = plan.quorum
   const isSame = before.members === after.members && before.reachable === after.reachable
   const change = after.canLose < 0 ? formatTolerance(after) : formatToleranceChange(before, after)
-  return [...explainCommandDuration(plan), `Quorum: ${isSame ? `unchanged, ${formatTolerance(after)}` : change}`]
+  const harmsStore = plan.objects.some(({ problems }) => problems.some(({ risk }) => risk?.harmsStore))
+  return [
+    ...explainCommandDuration(plan),
+    `Quorum: ${isSame ? `unchanged, ${formatTolerance(after)}` : change}`,
+    ...(harmsStore ? [`To accept the risk to its data, label the service ${ACCEPT_RISK_LABEL}=true`] : []),
+  ]
 }
 
 /** Empty if the plan was stopped. */

@@ -22,9 +22,8 @@ export function addInventoryProblems(plan: CommandPlan, cluster: Cluster, invent
 const replaces = ({ kind }: Risk, { risk }: PlannedProblem): boolean =>
   risk !== undefined && (impliesKind(kind, risk.kind) || (kind === risk.kind && !isAboutData(risk)))
 
-const toProblem = ({ kind, weight, text, clause = text }: Risk): PlannedProblem => {
+const toProblem = ({ kind, weight, text, clause = text, harmsStore }: Risk): PlannedProblem => {
   const isData = isAboutData({ kind })
-  // An anonymous volume in the spec is only a warning too.
-  const severity = weight === 'danger' && !isData ? 'error' : 'warning'
-  return { severity, kind: isData ? 'data' : 'image', text: clause, risk: { kind } }
+  const severity = (isData ? harmsStore : weight === 'danger') ? 'error' : 'warning'
+  return { severity, kind: isData ? 'data' : 'image', text: clause, risk: { kind, ...(harmsStore && { harmsStore }) } }
 }

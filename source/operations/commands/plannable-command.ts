@@ -35,3 +35,7 @@ const DOCKER_OPTIONS = {
   tlscert: { type: 'string' },
   tlskey: { type: 'string' },
 } as const
+
+/** `words`: those after `docker` and its own options. */
+export const isDeployCommand = ([object, verb]: readonly string[]): boolean =>
+  object === 'stack' && (verb === 'deploy' || verb === 'up')

@@ -28,6 +28,9 @@ export function summariseCommandEffects(plan: CommandPlan): readonly Consequence
 /** The risks of a complete plan: its removals, its problems, the reasons to doubt it, and its advice. */
 export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
   const toSubject = (object: PlannedObject) => ({ id: `${object.kind} ${object.name}`, name: formatObjectName(object) })
+  // The dashboard itself shows the problems of other services. The details of the question have them too.
+  const isPlannedService = (name: string): boolean =>
+    plan.objects.some(one => one.kind === 'service' && one.name === name)
   const removed = plan.objects.filter(({ change }) => change === 'removed')
   const removal = removed.length > MAX_SHOWN_NAMES ? `Removes ${removed.length} objects:` : 'Removes'
   return [
@@ -45,12 +48,16 @@ export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
       })),
     ),
     ...listDoubts(plan).map(text => danger('command', SWARM, text)),
-    // The dashboard itself shows the problems of other services. The details of the question have them too.
     ...plan.advice.flatMap(advice =>
-      plan.objects
-        .filter(({ kind, name }) => kind === 'service' && advice.services.includes(name))
-        .map(object =>
-          createClauseRisk(isHarmlessAdvice(advice) ? 'info' : 'warning', 'advice', toSubject(object), advice.text),
+      advice.services
+        .filter(name => advice.kind === 'left-service' || isPlannedService(name))
+        .map(name =>
+          createClauseRisk(
+            isHarmlessAdvice(advice) ? 'info' : 'warning',
+            'advice',
+            { id: `service ${name}`, name },
+            advice.text,
+          ),
         ),
     ),
   ]

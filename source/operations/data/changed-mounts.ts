@@ -1,19 +1,27 @@
 /* An update can separate a service from its data although no task changes its node. */
 
 import { posix } from 'node:path'
+import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findStoreData, type MountedData } from '../../swarm/cluster/store-data.ts'
+import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
+import { findStoreData, findTaskFolder, type MountedData } from '../../swarm/cluster/store-data.ts'
+import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { dropRepeatedVolumes, fillMountsForTasks, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
+import { findLastWork, hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
+import { listVolumesWithOtherOptions } from '../../swarm/cluster/volume-options.ts'
+import { findMajorVersion } from '../../swarm/rules/data-folders.ts'
 import { isWithinPath, type Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
-import { danger, type Risk, warning } from '../risks/risk.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
+import { createClauseRisk, danger, type Risk, rateStoreHarm, warning } from '../risks/risk.ts'
+import type { RiskKind } from '../risks/risk-kinds.ts'
 import { explainUnusedData, formatMounts, listPlaceNames } from './explain-data-loss.ts'
 import { findDataOfService } from './service-data.ts'
 import { isWritten } from './shared-writes.ts'
 
 export const explainChangedMounts = (entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] => [
   ...explainDroppedMounts(entry, next.mounts, cluster),
-  ...explainOtherPaths(entry, next, cluster),
+  ...explainKeptMounts(entry, next, cluster),
 ]
 
 /** The data stays behind because the service no longer mounts it. A removed service keeps no mounts. */
@@ -36,22 +44,76 @@ export function explainDroppedMounts(
 /** A mount that the service keeps. `name`: its volumes or paths, with their templates filled in. */
 type KeptMount = { readonly old: Mount; readonly successors: readonly [Mount, ...Mount[]]; readonly name: string }
 
-/** Covers the mounts that stay. Only a well-known store shows whether the program still finds its data in them. */
-export function explainOtherPaths(entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] {
+/** Covers the mounts that stay. */
+export const explainKeptMounts = (entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] => [
+  ...listKeptMounts(entry, next, cluster).flatMap(kept => explainKeptData(entry, next, kept, cluster)),
+  ...explainIgnoredOptions(entry, next),
+]
+
+/** Only a well-known store shows whether the program still finds its data in a mount, and can read it. */
+function explainKeptData(entry: ClusterService, next: Service, kept: KeptMount, cluster: Cluster): readonly Risk[] {
   const { service } = entry
-  const [before, after] = [findStoreData(service), findStoreData(next)]
-  return listKeptMounts(entry, next, cluster).flatMap(kept => {
-    if (before === null || after === null) return guessOtherPath(entry, kept)
-    if (before.mounted?.mount === kept.old) {
-      // The tag of another image doesn't prove that its folder differs.
-      const versions = [after, findStoreData({ ...next, image: service.image })]
-      const isFound = versions.some(version => isSameData(before.mounted, version?.mounted ?? null, kept))
-      return isFound ? [] : explainMisplacedData(entry, before.mounted, after.path, kept)
-    }
+  const hostname = findTaskFolder(entry)?.hostname ?? undefined
+  const [before, after] = [findStoreData(service, hostname), findStoreData(next, hostname)]
+  if (before === null || after === null) return guessOtherPath(entry, kept)
+  if (before.mounted?.mount !== kept.old) {
     const isRepair =
       before.isKnown && before.mounted === null && kept.successors.some(mount => mount === after.mounted?.mount)
     return isRepair ? [] : guessOtherPath(entry, kept)
-  })
+  }
+  const describe = (kind: RiskKind, clause: string): readonly Risk[] => [
+    rateStoreHarm(
+      { ...danger(kind, entry, `${service.name} ${clause}`), clause },
+      [service, next].some(isServiceAccepted),
+    ),
+  ]
+  const [major, nextMajor] = [findMajorVersion(service.image), findMajorVersion(next.image)]
+  if (major !== null && nextMajor !== null && major !== nextMajor) {
+    const dataMajor = findMajorOfData(entry, kept.old, cluster)
+    if (dataMajor === null || dataMajor === nextMajor) return []
+    const cause = `it is from version ${dataMajor}, so migrate it to ${nextMajor} first`
+    return describe('data-unreadable', `can't read its data in ${kept.name}: ${cause}`)
+  }
+  // No later task would have found the data of an ended one.
+  if (before.isPerTask && findTaskFolder(entry) === null) return []
+  // The tag of another image doesn't prove that its folder differs.
+  const versions = [after, findStoreData({ ...next, image: service.image }, hostname)]
+  if (versions.some(version => isSameData(before.mounted, version?.mounted ?? null, kept))) return []
+  return describe('data-misplaced', `starts without its data: ${explainOtherPlace(before.mounted, after.path, kept)}`)
+}
+
+/** The major version that has last worked on the data in a mount. `null` if only crashes are known. */
+function findMajorOfData({ service, slots, kind }: ClusterService, { source }: Mount, cluster: Cluster): string | null {
+  const hasMount = ({ template }: Task | Service): boolean => template.mountSources.includes(source)
+  const tasks = slots.flatMap(slot => slot.tasks).filter(hasMount)
+  const crashes = tasks.filter(task => hasCrashed(task, kind))
+  const worked = tasks
+    .toSorted((one, other) => other.createdAt - one.createdAt)
+    .find(task => findLastWork([task], crashes, cluster.snapshot.takenAt) > 0)
+  if (worked !== undefined) return findMajorVersion(worked.image)
+  // A crash loop or a stop deletes the tasks that have worked.
+  const previous = hasVersionToReturnTo(service) ? readPreviousVersion(service) : service
+  const [major, previousMajor] = [findMajorVersion(service.image), findMajorVersion(previous.image)]
+  if (previousMajor !== major && hasMount(previous)) return previousMajor
+  return crashes.length === 0 ? major : null
+}
+
+/** A return to the previous options needs no warning, because the nodes still have those. */
+function explainIgnoredOptions(entry: ClusterService, next: Service): readonly Risk[] {
+  const { service } = entry
+  const previous = service.hasPreviousSpec ? readPreviousVersion(service) : service
+  const isReturn = (name: string): boolean =>
+    previous.template.mountSources.includes(name) && !listVolumesWithOtherOptions(previous, next).includes(name)
+  return listVolumesWithOtherOptions(service, next)
+    .filter(name => !isReturn(name))
+    .map(name =>
+      createClauseRisk(
+        'warning',
+        'old-options',
+        service,
+        `nodes that have the volume ${name} keep its old options: give it a new name`,
+      ),
+    )
 }
 
 function listKeptMounts(entry: ClusterService, next: Service, cluster: Cluster): readonly KeptMount[] {
@@ -68,15 +130,12 @@ const isSameData = (old: MountedData | null, now: MountedData | null, { successo
   now !== null && successors.includes(now.mount) && now.pathInSource === old?.pathInSource
 
 /** `path`: the folder that the store reads afterwards. */
-function explainMisplacedData(entry: ClusterService, old: MountedData, path: string, kept: KeptMount): Risk {
+function explainOtherPlace(old: MountedData, path: string, kept: KeptMount): string {
   const [{ target, subpath = '' }] = kept.successors
   const dataPath = posix.resolve('/', target, posix.relative(posix.resolve('/', subpath), old.pathInSource))
-  const cause =
-    isWithinPath(dataPath, target) && !isSamePath(dataPath, path)
-      ? `it reads ${path}, but the data in ${kept.name} is then at ${dataPath}`
-      : `${path} then no longer has the data in ${kept.name}`
-  const clause = `starts without its data: ${cause}`
-  return { ...danger('data-misplaced', entry, `${entry.service.name} ${clause}`), clause }
+  return isWithinPath(dataPath, target) && !isSamePath(dataPath, path)
+    ? `it reads ${path}, but the data in ${kept.name} is then at ${dataPath}`
+    : `${path} then no longer has the data in ${kept.name}`
 }
 
 function guessOtherPath(entry: ClusterService, { old, successors, name }: KeptMount): readonly Risk[] {

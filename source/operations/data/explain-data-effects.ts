@@ -3,7 +3,7 @@ import { guess } from '../consequences/consequence.ts'
 import { definitionOf, findSubject, type Operation } from '../operation.ts'
 import type { Risk } from '../risks/risk.ts'
 import { type DataEffect, explainJoinedVolumes } from './data-effect.ts'
-import { explainAnonymousVolumes, explainTasksLeavingData } from './explain-data-loss.ts'
+import { explainAnonymousVolumes, explainTaskFolder, explainTasksLeavingData } from './explain-data-loss.ts'
 import { guessMovedBindings } from './moved-bindings.ts'
 
 /** Explains which tasks lose access to their data, by the last reading. `explainPlannedData` replaces the guesses. */
@@ -28,6 +28,7 @@ export function explainDataEffect(effects: readonly DataEffect[], cluster: Clust
     ...explainJoinedVolumes(tasksLeaving).map(guess),
     ...guessMovedBindings(tasksLeaving, cluster),
     ...explainAnonymousVolumes([...updatedServices]).map(guess),
+    ...[...updatedServices].flatMap(explainTaskFolder).map(guess),
     ...effects.flatMap(effect => effect.otherRisks ?? []),
   ]
 }

@@ -5,7 +5,7 @@ import { formatMountName, formatSharingCaveat, isPath } from '../../swarm/cluste
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Consequence } from '../consequences/consequence.ts'
-import { createClauseRisk, danger, type Risk, warning } from '../risks/risk.ts'
+import { createClauseRisk, danger, type Risk, rateDeletion, rateStoreHarm, warning } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import { hasSlotVolumes, type ServiceData } from './service-data.ts'
 
@@ -213,8 +213,20 @@ export const explainAnonymousVolumes = (services: readonly ServiceData[], isCert
       `${data.name} ${isCertain ? 'loses' : 'may lose'} its data at ${formatNames(targets, max)}: ${cause}`
     const fate = isDeleted ? 'deleted with the tasks' : `lost: ${cause}`
     const clause = `its data at ${formatNames(targets, ALL_NAMES)} ${isCertain ? 'is' : 'may be'} ${fate}`
-    return targets.length === 0 ? [] : { ...danger('data-deleted', data, explain), clause }
+    const risk = { ...danger('data-deleted', data, explain), clause }
+    const hasStoreData = isCertain && targets.includes(data.store?.mounted?.mount.target ?? '')
+    const owner = (hasStoreData && data.store?.owner) || 'other'
+    return targets.length === 0 ? [] : rateDeletion(risk, owner, data.isAccepted)
   })
+
+/** Warns that a store names its data folder after its container. Any other hostname than the present one loses the data too. */
+export function explainTaskFolder(data: ServiceData): readonly Risk[] {
+  if (data.taskFolder === null) return []
+  const { hostname } = data.taskFolder
+  const advice = hostname === null ? '' : `. To keep the data, set the hostname ${hostname}`
+  const clause = `starts empty: its data folder is named after the container${advice}`
+  return [rateStoreHarm({ ...danger('data-deleted', data, `${data.name} ${clause}`), clause }, data.isAccepted)]
+}
 
 /** Explains volumes that no task uses on these nodes afterwards. `nodes`: their names. */
 export const explainUnusedData = (

@@ -1,9 +1,11 @@
 import { sum } from '../../basics/amounts.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
+import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { isSameMachine } from '../../swarm/cluster/local-data.ts'
 import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
+import { findStoreData } from '../../swarm/cluster/store-data.ts'
 import { dropRepeatedVolumes, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
 import { danger, type Risk } from '../risks/risk.ts'
@@ -11,6 +13,7 @@ import {
   explainAnonymousVolumes,
   explainEmptyStart,
   explainMixedSlots,
+  explainTaskFolder,
   explainTasksLeavingData,
   explainUnusedData,
   formatMounts,
@@ -21,16 +24,19 @@ import {
 } from './explain-data-loss.ts'
 import { explainMovedBindings } from './moved-bindings.ts'
 import { findDataOfAllServices, hasSlotVolumes, listVolumesOfSlots, type ServiceData } from './service-data.ts'
-import { explainJoiningTasks, isWrittenByAll } from './shared-writes.ts'
+import { explainJoiningTasks, explainSharedData, isWrittenByAll } from './shared-writes.ts'
 
 /** Explains which tasks leave their data, ports or socket. Tasks that stay on their node or stay pending are left out. */
 export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[] {
   const movesByService = Map.groupBy(plan.moves, ({ serviceId }) => serviceId)
   const rolledBack = plan.operations.flatMap(operation => (operation.kind === 'roll-back' ? operation.serviceId : []))
-  const planned = findDataOfAllServices(cluster).map(data => ({
-    data: rolledBack.includes(data.id) ? { ...data, isRolledBack: true as const } : data,
-    moves: movesByService.get(data.id) ?? [],
-  }))
+  const planned = findDataOfAllServices(cluster).map(data => {
+    const isAccepted = data.isAccepted || isServiceAccepted(plan.newSettings?.get(data.id) ?? { labels: {} })
+    return {
+      data: { ...data, isAccepted, ...(rolledBack.includes(data.id) && { isRolledBack: true as const }) },
+      moves: movesByService.get(data.id) ?? [],
+    }
+  })
   const scaled = planned.filter(({ data }) =>
     plan.operations.some(
       operation => operation.kind === 'scale' && operation.serviceId === data.id && operation.replicas > 0,
@@ -45,6 +51,8 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
     ...planned.flatMap(({ data, moves }) => explainPlannedBindings(data, moves, plan, cluster)),
     ...scaled.flatMap(({ data, moves }) => explainRemovedReplicas(data, moves)),
     ...planned.flatMap(({ data, moves }) => explainStoppedTasks(data, moves, plan)),
+    ...planned.flatMap(({ data, moves }) => (leavesTaskFolder(data, moves, plan) ? explainTaskFolder(data) : [])),
+    ...(plan.sharedData ?? []).flatMap(explainSharedData),
   ]
 }
 
@@ -63,6 +71,14 @@ function explainStoppedTasks(data: ServiceData, moves: readonly PlannedMove[], {
   const isStuck = updates.some(({ serviceId, state }) => serviceId === data.id && state === 'unfinished')
   const isCertain = !isStuck && stops.some(({ count }) => count?.least !== 0)
   return stops.length === 0 ? [] : explainAnonymousVolumes([data], isCertain)
+}
+
+/** Whether a later task replaces one that stops. `explainKeptMounts` judges a new version that has a fixed folder. */
+function leavesTaskFolder({ id }: ServiceData, moves: readonly PlannedMove[], { newSettings }: Plan): boolean {
+  const next = newSettings?.get(id)
+  if (next !== undefined && !findStoreData(next)?.isPerTask) return false
+  const isStopped = next?.mode.kind === 'replicated' && next.mode.replicas === 0
+  return moves.some(({ from, change }) => from !== null && (change !== 'ends' || isStopped))
 }
 
 /** Explains moves away from a host port or the Docker socket. Without a running task, the last one's node counts. */
@@ -190,7 +206,7 @@ function mayReturnToData({ id, isDown, placeIds }: ServiceData, { newSettings }:
   const service = cluster.serviceById.get(id)?.service
   if (!isDown || service === undefined || service.image.includes('@')) return false
   const places = (placeIds ?? []).flatMap(nodeId => cluster.nodeById.get(nodeId) ?? [])
-  return findAllowedNodes({ ...service, ...newSettings?.get(id) }, places).length > 0
+  return findAllowedNodes(newSettings?.get(id) ?? service, places).length > 0
 }
 
 /** Covers new replicas and services that were not working. A global service has its own data on each node. */

@@ -1,4 +1,5 @@
 import { memoize, memoizePair } from '../../basics/memoize.ts'
+import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
@@ -6,6 +7,7 @@ import { findAllowedNodes, isTiedToNode } from '../../swarm/cluster/placement.ts
 import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
 import { findHome, findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
 import { listKeptDataNodes, readKeptReplicas } from '../../swarm/cluster/stacks.ts'
+import { findStoreData, findTaskFolder, type StoreData, type TaskFolder } from '../../swarm/cluster/store-data.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
@@ -27,6 +29,12 @@ export type ServiceData = {
   readonly isSharing: boolean
   /** The volumes of its running tasks that have no name, or a new one for each task. */
   readonly anonymousVolumes: readonly Mount[]
+  /** `null` unless it is a well-known store. */
+  readonly store: StoreData | null
+  /** `null` unless its next task looks for its data in another folder. */
+  readonly taskFolder: TaskFolder | null
+  /** Its label accepts a loss of its data. */
+  readonly isAccepted: boolean
   /** Paths that the service only reads. */
   readonly readOnlyPaths: readonly Mount[]
   readonly isReplicated: boolean
@@ -76,7 +84,8 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
   const mounts = findNodeLocalMounts(service)
   const readOnlyPaths = service.mounts.filter(({ dataAfterMove }) => dataAfterMove === 'files')
   const { data, ports, needsManager } = findBindings(entry, cluster)
-  if (mounts.length + readOnlyPaths.length + ports.length === 0 && !needsManager) return null
+  const taskFolder = findTaskFolder(entry)
+  if (mounts.length + readOnlyPaths.length + ports.length === 0 && !needsManager && taskFolder === null) return null
   const tasks = slots.flatMap(slot => slot.tasks)
   const present = Map.groupBy(tasks.filter(isPresent), ({ nodeId }) => nodeId)
   const kept = listKeptDataNodes(service, cluster)
@@ -107,6 +116,9 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
     slots: slotData,
     isSharing: working.length > new Set(working.flatMap(({ nodeIds }) => nodeIds)).size,
     anonymousVolumes: entry.running === 0 ? [] : mounts.filter(({ dataAfterMove }) => dataAfterMove === 'task-volume'),
+    store: entry.kind === 'server' ? findStoreData(service) : null,
+    taskFolder,
+    isAccepted: isServiceAccepted(service),
     readOnlyPaths,
     isReplicated,
     desiredTasks: entry.desired,

@@ -1,14 +1,17 @@
 import { ALL_NAMES, formatList } from '../../basics/name-lists.ts'
+import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findPlacementObstacle } from '../../swarm/cluster/placement.ts'
+import type { SharedData } from '../../swarm/cluster/shared-data.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
+import { findStoreData, type StoreData } from '../../swarm/cluster/store-data.ts'
 import { fillMountsForTasks, isPerSlot, isPersistent, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
 import { hasNameOfTask, type Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import type { RiskSubject } from '../consequences/consequence.ts'
-import { danger, type Risk } from '../risks/risk.ts'
+import { danger, type Risk, rateStoreHarm } from '../risks/risk.ts'
 import { formatMounts } from './explain-data-loss.ts'
+import type { ServiceData } from './service-data.ts'
 
 /**
  * With start-first, the new task mounts the data while the old one still writes to it. Most databases do not survive
@@ -42,12 +45,26 @@ export function explainSharedWrites(
   const volumes = fillMountsForTasks(mounts, entry, cluster)
   const explain = (tasks: string, max?: number): string =>
     `${tasks} may write to the same data at once (${formatMounts(volumes, max)}): use ${flag} stop-first`
-  return [
-    {
-      ...danger('shared-writes', entry, max => explain(`Two tasks of ${service.name}`, max)),
-      clause: explain('two tasks'),
-    },
-  ]
+  const risk = {
+    ...danger('shared-writes', entry, max => explain(`Two tasks of ${service.name}`, max)),
+    clause: explain('two tasks'),
+  }
+  const isHarmful = entry.kind === 'server' && hasDatabase(mounts, findStoreData(service))
+  return [isHarmful ? rateStoreHarm(risk, [service, next].some(isServiceAccepted)) : risk]
+}
+
+/** Whether one of these mounts has the folder that all tasks of a well-known database use. */
+const hasDatabase = (mounts: readonly Mount[], store: StoreData | null): boolean =>
+  store?.owner === 'database' && !store.isPerTask && mounts.some(({ target }) => target === store.mounted?.mount.target)
+
+/** The risk belongs to the first service, which the change has brought to the data. */
+export function explainSharedData({ services, mount, isCertain }: SharedData): readonly Risk[] {
+  const [service, ...others] = services
+  if (service === undefined) return []
+  const names = formatList(others.map(({ name }) => name))
+  const clause = `${isCertain ? 'writes' : 'may write'} to the same data as ${names}: two databases in ${formatMounts([mount])} can destroy it`
+  const risk = { ...danger('shared-writes', service, `${service.name} ${clause}`), clause, isCertain }
+  return [rateStoreHarm(risk, services.some(isServiceAccepted))]
 }
 
 /**
@@ -72,7 +89,7 @@ export function explainWaitingTasks(
 
 /** For tasks that start on a node with another replica, and open its volumes. `tasks`: their names. */
 export function explainJoiningTasks(
-  service: RiskSubject,
+  service: ServiceData,
   tasks: readonly string[],
   volumes: readonly Mount[],
   isCertain: boolean,
@@ -80,7 +97,8 @@ export function explainJoiningTasks(
   const write = (max: number): string =>
     `${isCertain ? '' : 'may '}write to the same data at the same time (${formatMounts(volumes, max)})`
   const explain = (max: number): string => `${formatList(tasks, max)} and other tasks of ${service.name} ${write(max)}`
-  return { ...danger('shared-writes', service, explain), clause: `several tasks ${write(ALL_NAMES)}` }
+  const risk = { ...danger('shared-writes', service, explain), clause: `several tasks ${write(ALL_NAMES)}` }
+  return hasDatabase(volumes, service.store) ? rateStoreHarm(risk, service.isAccepted) : risk
 }
 
 /** Whether all replicas on a node write to this volume. */

@@ -184,7 +184,7 @@ function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']
 const CHECKED_RISKS: Readonly<Record<'room' | 'rejected' | 'data' | 'port', readonly RiskKind[]>> = {
   room: ROOM_RISKS,
   rejected: ['rejected'],
-  data: ['data-left', 'data-deleted', 'data-unused', 'shared-writes', 'missing-files'],
+  data: ['data-left', 'data-deleted', 'tolerated-loss', 'data-unused', 'shared-writes', 'missing-files'],
   port: ['port-moves'],
 }
 

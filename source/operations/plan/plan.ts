@@ -1,5 +1,6 @@
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import type { BindingSettings } from '../../swarm/cluster/node-bindings.ts'
+import type { SharedData } from '../../swarm/cluster/shared-data.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Tolerance } from '../consequences/tolerance.ts'
 import type { Operation } from '../operation.ts'
 import type { ResultDetail } from '../progress/result-detail.ts'
@@ -23,8 +24,10 @@ export type Plan = {
   readonly assumptions: readonly PlannedAssumption[]
   /** Removed objects that new tasks need to start. */
   readonly missingObjects: readonly PlannedMissingObject[]
-  /** The ports, mounts and constraints of the changed services afterwards, by ID. */
-  readonly newSettings?: ReadonlyMap<string, BindingSettings>
+  /** The changed services afterwards, by ID. */
+  readonly newSettings?: ReadonlyMap<string, Service>
+  /** The data that several stores may write to afterwards, but not before. A changed service comes first in each. */
+  readonly sharedData?: readonly SharedData[]
   /** Results of the updates that the operations start. */
   readonly updates: readonly PlannedUpdate[]
   readonly quorum: { readonly before: Tolerance; readonly during: Tolerance; readonly after: Tolerance }

@@ -142,6 +142,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [showTasks('Check what failed')]
     case 'run-overdue':
       return [forceUpdate('Start it now', finding.service)]
+    case 'shared-data':
+      return [manualRemedy('other', 'Stop all but one of them. Then check the data, or restore a backup')]
     case 'invalid-label':
       return [manualRemedy('other', 'Set the label to true or false, or remove it')]
     case 'mixed-versions':

@@ -55,7 +55,14 @@ export function guardRemedies(
 export const harmsService = ({ changes }: Proposal, cluster: Cluster): boolean =>
   findChangeRisks(changes, cluster).some(({ kind }) => LASTING_HARMS.includes(kind))
 
-const LASTING_HARMS: readonly RiskKind[] = ['stays-down', 'stays-short', 'last-node', 'data-left', 'data-deleted']
+const LASTING_HARMS: readonly RiskKind[] = [
+  'stays-down',
+  'stays-short',
+  'last-node',
+  'data-left',
+  'data-deleted',
+  'tolerated-loss',
+]
 
 /**
  * The risk `untied` means that a remedy allows more nodes to a service that needs its present one. These steps first tie each

@@ -1,8 +1,9 @@
 import { formatAlternatives, formatList, formatNames } from '../../basics/name-lists.ts'
+import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasImage, type Inventory, isPrivateImage, isPullFailing, runsImage } from '../../swarm/cluster/inventory.ts'
 import { findTaskData } from '../../swarm/cluster/store-data.ts'
-import { danger, listSubjects, type Risk, warning } from './risk.ts'
+import { danger, listSubjects, type Risk, rateDeletion, warning } from './risk.ts'
 import type { RiskKind } from './risk-kinds.ts'
 import { hasDigest, type ServiceMove } from './service-moves.ts'
 
@@ -31,7 +32,7 @@ export const canNodesSettle = (risk: Pick<Risk, 'kind'>): boolean =>
 
 /** Whether a risk of the inventory is about data. All its other risks are about images. */
 export const isAboutData = ({ kind }: Pick<Risk, 'kind'>): boolean =>
-  ['data-deleted', 'image-volume', 'no-volume'].includes(kind)
+  ['data-deleted', 'tolerated-loss', 'image-volume', 'no-volume'].includes(kind)
 
 const HIDDEN_LOGIN = "the API doesn't show logins"
 
@@ -54,15 +55,15 @@ function mergeSuspicions(risks: readonly Risk[]): readonly Risk[] {
   })
 }
 
-type LinkedMove = Pick<ServiceMove, 'keepsTask'> & { readonly entry: ClusterService } & {
+type LinkedMove = Pick<ServiceMove, 'keepsTask' | 'getsAcceptance'> & { readonly entry: ClusterService } & {
   readonly [Side in 'from' | 'to' | 'fallback']: readonly ClusterNode[]
 }
 
 const linkMoves = (moves: readonly ServiceMove[], { serviceById, nodeById }: Cluster): readonly LinkedMove[] =>
-  moves.flatMap(({ serviceId, from, to, fallback, keepsTask }) => {
+  moves.flatMap(({ serviceId, from, to, fallback, ...facts }) => {
     const entry = serviceById.get(serviceId)
     const link = (ids: readonly string[]) => ids.flatMap(id => nodeById.get(id) ?? [])
-    return entry === undefined ? [] : { entry, from: link(from), to: link(to), fallback: link(fallback), keepsTask }
+    return entry === undefined ? [] : { entry, from: link(from), to: link(to), fallback: link(fallback), ...facts }
   })
 
 function checkImage({ entry, from, to, fallback, keepsTask }: LinkedMove, inventory: Inventory): readonly Risk[] {
@@ -98,10 +99,10 @@ function checkImage({ entry, from, to, fallback, keepsTask }: LinkedMove, invent
   ]
 }
 
-function checkData({ entry, from }: LinkedMove, inventory: Inventory): readonly Risk[] {
+function checkData({ entry, from, getsAcceptance = false }: LinkedMove, inventory: Inventory): readonly Risk[] {
   const data = stopsServer({ entry, from }) ? findTaskData(entry.service, inventory) : null
   if (data === null) return []
-  const { folders, place, isSeen } = data
+  const { folders, place, isSeen, owner } = data
   const [where, probably] = [formatNames(folders), isSeen ? '' : 'probably ']
   const isInVolume = place === 'image-volume'
   const loss = `${probably}loses its data at ${where}: ${isInVolume ? 'its image declares an anonymous volume there' : 'it has no volume there'}`
@@ -110,7 +111,8 @@ function checkData({ entry, from }: LinkedMove, inventory: Inventory): readonly 
     ? danger('data-deleted', entry, text)
     : warning(isInVolume ? 'image-volume' : 'no-volume', entry, text)
   const deletion = `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`
-  return [{ ...risk, clause: isInVolume ? deletion : loss }]
+  const described = { ...risk, clause: isInVolume ? deletion : loss }
+  return [isSeen ? rateDeletion(described, owner, getsAcceptance || isServiceAccepted(entry.service)) : described]
 }
 
 /** A task that is meant to end leaves no data that the next one needs. */

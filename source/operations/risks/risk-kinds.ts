@@ -26,10 +26,12 @@ export const RISK_COLOURS = {
   'may-stay-down': 'red',
   /** Tasks that wait in a full network may take the addresses of replaced tasks. */
   'no-address': 'red',
-  /** An anonymous volume is deleted with its task. */
+  /** An anonymous volume is deleted with its task, or the next task uses another volume or folder. */
   'data-deleted': 'red',
   /** A well-known store looks for its data at another place than where its volume has it. */
   'data-misplaced': 'red',
+  /** A well-known store gets a major version that can't read its data. */
+  'data-unreadable': 'red',
   'shared-writes': 'red',
   /** A task starts on a node without its data. */
   'data-left': 'red',
@@ -56,6 +58,10 @@ export const RISK_COLOURS = {
   'image-volume': 'yellow',
   /** The name of the image suggests that it keeps its data in the container. */
   'no-volume': 'yellow',
+  /** A label accepts the harm to the data of a well-known store, or that store is often a cache. */
+  'tolerated-loss': 'yellow',
+  /** The nodes that have a volume ignore its new options. */
+  'old-options': 'yellow',
   /** A volume gets another path in the container, and the program may not follow. */
   'mount-moved': 'yellow',
   /** Constraints that kept a service with its data or its host port allow more nodes afterwards. */

@@ -1,4 +1,6 @@
+import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import type { ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { DataOwner } from '../../swarm/cluster/store-data.ts'
 import { type Consequence, describe, type RiskSubject, type Wording } from '../consequences/consequence.ts'
 import type { RiskKind } from './risk-kinds.ts'
 
@@ -19,6 +21,8 @@ export type Risk = Consequence & {
   readonly mayTakeLonger?: true
   /** The harm happens whichever nodes Swarm chooses. Left out for a certain shortage, and for most other kinds. */
   readonly isCertain?: boolean
+  /** The data of a well-known store is harmed, so the plan of a command is harmful. See `rateStoreHarm`. */
+  readonly harmsStore?: true
   /** The harm needs a second step: the user switches the drained node off. */
   readonly assumesShutdown?: true
   /** The text without its subject, for a line that names the subject elsewhere. */
@@ -75,3 +79,17 @@ export const createClauseRisk = (
   ...createRisk(weight)(kind, subject, `${subject.name}: ${clause}`),
   clause,
 })
+
+/** Marks a harm to the data of a well-known store. `isAccepted`: the service has the label, which makes the risk yellow. */
+export function rateStoreHarm(risk: Risk, isAccepted: boolean): Risk {
+  if (!isAccepted) return { ...risk, harmsStore: true }
+  const { text, fullText = text, clause = text } = risk
+  const accept = (words: string): string => `${words} (accepted by ${ACCEPT_RISK_LABEL})`
+  return { ...risk, kind: 'tolerated-loss', text: accept(text), fullText: accept(fullText), clause: accept(clause) }
+}
+
+/** Rates data that is certainly lost with its task. */
+export function rateDeletion(risk: Risk, owner: DataOwner, isAccepted: boolean): Risk {
+  if (owner === 'cache') return { ...risk, kind: 'tolerated-loss' }
+  return owner === 'database' ? rateStoreHarm(risk, isAccepted) : risk
+}

@@ -1,8 +1,8 @@
 import { memoizePair } from '../../basics/memoize.ts'
+import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { runsImage } from '../../swarm/cluster/inventory.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
-import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import type { Operation } from '../operation.ts'
@@ -22,14 +22,11 @@ export type ServiceMove = {
   readonly fallback: readonly string[]
   /** A task of the service keeps running meanwhile. */
   readonly keepsTask: boolean
+  /** The service afterwards has the label that accepts a loss of its data. */
+  readonly getsAcceptance?: boolean
 }
 
-/** The moves in a plan. `newImageIds`: the services that get another image, if the operations do not show that. */
-export function listPlannedMoves(
-  plan: Plan,
-  cluster: Cluster,
-  newImageIds: readonly string[] = [],
-): readonly ServiceMove[] {
+export function listPlannedMoves(plan: Plan, cluster: Cluster): readonly ServiceMove[] {
   const drained = listDrainedIds(plan.operations)
   return groupByService(plan).flatMap(({ id, moves, update, shortage }) => {
     const service = cluster.serviceById.get(id)?.service
@@ -42,21 +39,16 @@ export function listPlannedMoves(
       ),
     ]
     const from = listIds('from', 'before')
-    const hasNewImage = newImageIds.includes(id) || plan.operations.some(operation => changesImage(operation, service))
+    const next = plan.newSettings?.get(id) ?? service
     return {
       serviceId: id,
       from,
-      to: hasNewImage ? [] : listIds('to', 'after').slice(0, MAX_EXAMINED_NODES),
+      to: next.image === service.image ? listIds('to', 'after').slice(0, MAX_EXAMINED_NODES) : [],
       fallback: listOpenIds(service, update === undefined ? [...drained, ...from] : drained, cluster),
       keepsTask: shortage?.lowestRunning !== 0,
+      getsAcceptance: isServiceAccepted(next),
     }
   })
-}
-
-function changesImage(operation: Operation, service: Service): boolean {
-  if (!('serviceId' in operation) || operation.serviceId !== service.id) return false
-  if (operation.kind === 'roll-back') return readPreviousVersion(service).image !== service.image
-  return 'image' in operation && operation.image !== service.image
 }
 
 /** The moves that the last reading suggests, for a question without a plan. */

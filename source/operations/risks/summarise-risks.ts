@@ -71,7 +71,7 @@ const HEADLINES: Readonly<Partial<Record<RiskKind, Headline>>> = {
   'port-closes': { least: 2, format: () => 'close their host ports on the nodes that they leave' },
   untied: { least: 2, format: () => 'may later run without their data or address' },
   'worker-socket': { least: 2, format: () => 'may stop working' },
-  'data-deleted': { least: 3, format: () => 'lose the data in their anonymous volumes' },
+  'data-deleted': { least: 3, format: () => 'lose their data with their tasks' },
   'shared-writes': { least: 3, format: () => 'have several tasks that write to the same data at once' },
 }
 

@@ -5,7 +5,7 @@ import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { type Inventory, isPullFailing } from '../../swarm/cluster/inventory.ts'
 import { findTaskData } from '../../swarm/cluster/store-data.ts'
 import { LOGIN_SWITCH } from '../changes/image-resolution.ts'
-import { findInventoryRisks, isConfirmedByNodes } from '../risks/inventory-risks.ts'
+import { findInventoryRisks, isAboutData, isConfirmedByNodes } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
 import { listEvictionMoves, predictReplacement, type ServiceMove } from '../risks/service-moves.ts'
 import type { Outage } from './outage.ts'
@@ -82,7 +82,9 @@ function describeHarm(risks: readonly Risk[], { service }: ClusterService, inven
   const cause = risks.find(({ kind }) => kind === 'may-stay-down')?.cause?.one
   if (cause !== undefined)
     return { effect: 'stays-down', after: 0, downMs: null, isCertain: false, cause, remedy: SHARE_IMAGE }
-  const data = risks.some(({ kind }) => kind === 'data-deleted') ? findTaskData(service, inventory) : null
+  const data = risks.some(risk => isAboutData(risk) && isConfirmedByNodes(risk))
+    ? findTaskData(service, inventory)
+    : null
   if (data === null) return null
   const folders = formatNames(data.folders)
   return {

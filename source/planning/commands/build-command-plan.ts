@@ -1,9 +1,10 @@
 import { formatList, formatOneOf } from '../../basics/name-lists.ts'
 import type { CommandPlan, PlannedObject, PlannedProblem } from '../../operations/commands/command-plan.ts'
 import { formatJournalCommand } from '../../operations/commands/journal-command.ts'
+import { isDeployCommand } from '../../operations/commands/plannable-command.ts'
 import type { ServiceUpdate } from '../../operations/consequences/service-update.ts'
 import { explainNextLoss } from '../../operations/consequences/tolerance.ts'
-import { explainOtherPaths } from '../../operations/data/changed-mounts.ts'
+import { explainKeptMounts } from '../../operations/data/changed-mounts.ts'
 import { explainNewPlacement } from '../../operations/data/new-placement.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import { findRisks } from '../../operations/risks/find-risks.ts'
@@ -82,6 +83,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   const cluster = buildCluster(readSnapshot(reading))
   const laterRisks = findLaterRisks(writes, run, cluster)
   for (const { id } of laterRisks.flatMap(({ subjects }) => subjects)) affectedIds.add(id)
+  for (const { id } of plan.sharedData?.flatMap(({ services }) => services.slice(0, 1)) ?? []) affectedIds.add(id)
   const risks = [
     ...findRisks(listServiceUpdates(writes, run), cluster, withoutRequestedRollbacks(plan, run)),
     ...laterRisks,
@@ -129,6 +131,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   const { swarm } = copy
   const { advice: existingProblems, presumedFixed } = findExistingProblems(cluster, run, plan)
   const sentIds = new Set(writes.map(({ id }) => id))
+  const isWholeDeploy = exitCode === 0 && isDeployCommand(end.dockerWords)
   return {
     command: formatCommand(end, known),
     exitCode,
@@ -141,13 +144,9 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     isSettled,
     durationMs: isSettled ? plan.end.afterMs : copy.world.now,
     unknowns: listUnknowns(services, { ...input, swarm, presumedFixed }).map(maskTextStrictly),
-    advice: [...findAdvice({ services, sentIds, stackServices, swarm, cluster }), ...existingProblems],
+    advice: [...findAdvice({ services, sentIds, stackServices, isWholeDeploy, swarm, cluster }), ...existingProblems],
     loweredLimits: listLoweredLimits(services, cluster),
-    moves: listPlannedMoves(
-      plan,
-      cluster,
-      services.flatMap(({ id, before, after }) => (imageOf(before) === imageOf(after) ? [] : id)),
-    ),
+    moves: listPlannedMoves(plan, cluster),
   }
 }
 
@@ -177,7 +176,7 @@ function findLaterRisks(
     if (after === undefined) return []
     if (!changedServiceIds.has(id)) return explainNewPlacement(entry, entry.service, nodes, cluster)
     const next = readSpec(after.spec)
-    return [...explainOtherPaths(entry, next, cluster), ...explainNewPlacement(entry, next, nodes, cluster)]
+    return [...explainKeptMounts(entry, next, cluster), ...explainNewPlacement(entry, next, nodes, cluster)]
   })
 }
 

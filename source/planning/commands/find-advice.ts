@@ -10,6 +10,7 @@ import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { isPerSlot } from '../../swarm/cluster/task-volumes.ts'
 import { isSecretName } from '../../swarm/masking/masking.ts'
+import { stackOf } from '../../swarm/snapshot/service.ts'
 import { readSpec } from '../service-kinds.ts'
 import type { ServiceEffects } from './service-problems.ts'
 
@@ -21,6 +22,8 @@ export type StackService = {
   readonly relativePaths: readonly string[]
   /** `$NAME`, or words for a variable whose name must not be shown. */
   readonly emptyVariables: readonly string[]
+  /** A file `.env` exists, which may have their values. */
+  readonly hasEnvFile: boolean
   /** The container's variables that take their values from those of the command. */
   readonly interpolatedNames: readonly string[]
 }
@@ -30,6 +33,8 @@ type AdviceInput = {
   readonly services: readonly ServiceEffects[]
   readonly sentIds: ReadonlySet<string>
   readonly stackServices: readonly StackService[]
+  /** The command has sent all services of a stack file. */
+  readonly isWholeDeploy: boolean
   readonly swarm: Swarm
   readonly cluster: Cluster
 }
@@ -42,7 +47,7 @@ export function findAdvice(input: AdviceInput): readonly PlanAdvice[] {
     const name = service.spec.Name ?? ''
     return { ...input, service, name, isSent: input.sentIds.has(id), inFiles: filesByName.get(name) ?? [] }
   })
-  return RULES.flatMap(({ kind, find, inFile, explain }) => {
+  const advice = RULES.flatMap(({ kind, find, inFile, explain }) => {
     const found = [
       ...subjects
         .filter(({ isSent }) => isSent || kind === 'no-node')
@@ -53,9 +58,22 @@ export function findAdvice(input: AdviceInput): readonly PlanAdvice[] {
       })),
     ].filter(({ details }) => details.length > 0)
     const details = sortUnique(found.flatMap(one => one.details))
-    const text = explain(formatList(details, MAX_SHOWN_DETAILS))
+    const text = explain(formatList(details, MAX_SHOWN_DETAILS), input)
     return found.length === 0 ? [] : { kind, services: sortUnique(found.map(({ name }) => name)), details, text }
   })
+  return [...advice, ...findLeftServices(input)]
+}
+
+/** Finds the services of the deployed stack that its files no longer have. */
+function findLeftServices({ isWholeDeploy, sentIds, swarm }: AdviceInput): readonly PlanAdvice[] {
+  if (!isWholeDeploy) return []
+  const services = Object.values(swarm.services).map(({ id, spec }) => ({ ...readSpec(spec), id }))
+  const stacks = new Set(services.filter(({ id }) => sentIds.has(id)).map(stackOf))
+  const names = services.flatMap(service =>
+    !sentIds.has(service.id) && stacks.has(stackOf(service)) ? service.name : [],
+  )
+  const text = `not in the stack file: --prune removes ${names.length === 1 ? 'it' : 'them'}`
+  return names.length === 0 ? [] : [{ kind: 'left-service', services: sortUnique(names), details: [], text }]
 }
 
 const MAX_SHOWN_DETAILS = 8
@@ -76,8 +94,8 @@ type Rule = {
   readonly kind: PlanAdvice['kind']
   readonly find?: (subject: Subject) => readonly string[]
   /** These details count also if the command has failed before it sent the service: they may be the cause. */
-  readonly inFile?: Exclude<keyof StackService, 'name'>
-  readonly explain: (details: string) => string
+  readonly inFile?: Exclude<keyof StackService, 'name' | 'hasEnvFile'>
+  readonly explain: (details: string, input: AdviceInput) => string
 }
 
 const RULES: readonly Rule[] = [
@@ -85,7 +103,8 @@ const RULES: readonly Rule[] = [
     kind: 'empty-variable',
     find: findEmptyPasswords,
     inFile: 'emptyVariables',
-    explain: names => `no value for ${names}`,
+    explain: (names, { stackServices }) =>
+      `no value for ${names}${stackServices.some(({ hasEnvFile }) => hasEnvFile) ? ': docker stack deploy does not read .env' : ''}`,
   },
   {
     kind: 'no-node',

@@ -63,7 +63,8 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ),
     ...describe('may-stay-down', 'rejected', 'other-system', 'long-outage', 'outage'),
     ...findRepeatedFailure(effects, context.run),
-    ...describe('loses-rollback', 'data-misplaced', 'mount-moved', 'data-deleted', 'shared-writes'),
+    ...describe('loses-rollback', 'data-unreadable', 'data-misplaced', 'mount-moved', 'data-deleted', 'shared-writes'),
+    ...describe('tolerated-loss', 'old-options'),
     ...data.slice(0, 1),
     ...describe('port-moves', 'untied', 'worker-socket'),
     ...findUndoneRotations(effects),
@@ -82,9 +83,10 @@ const existing = (kind: PlannedProblem['kind'], text: string): PlannedProblem =>
 })
 
 function describeRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext): PlannedProblem | null {
-  const { kind, durationMs = 0, isCertain } = risk
+  const { kind, durationMs = 0, isCertain, harmsStore } = risk
   const problem = formatRisk(risk, effects, context)
-  return problem && { ...problem, risk: { kind, durationMs, ...(isCertain !== undefined && { isCertain }) } }
+  const facts = { ...(isCertain !== undefined && { isCertain }), ...(harmsStore && { harmsStore }) }
+  return problem && { ...problem, risk: { kind, durationMs, ...facts } }
 }
 
 /** A problem stands beside the name of its service, and has the facts that only the copy shows. */
@@ -135,16 +137,18 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
       // New replicas beside running ones have no data to lose.
       return risk.isCertain === undefined ? null : (risk.isCertain ? error : warning)('data', clause)
     case 'data-misplaced':
-      return error('data', clause)
+    case 'data-unreadable':
+    case 'tolerated-loss':
     case 'mount-moved':
     case 'data-deleted':
     case 'data-abandoned':
     case 'data-unused':
     case 'shared-writes':
-      return warning('data', clause)
+      return (risk.harmsStore ? error : warning)('data', clause)
     case 'port-moves':
       return risk.weight === 'info' ? null : warning('port', clause)
     case 'untied':
+    case 'old-options':
       return warning('update', clause)
     case 'runs-again':
       return effects.after?.job == null ? null : warning('job', 'the job will run again from the start')

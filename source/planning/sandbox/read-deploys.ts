@@ -1,6 +1,9 @@
+import { existsSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { isJsonObject } from '../../basics/objects.ts'
 import { readStackServices } from '../../files/stack-files.ts'
+import { isDeployCommand } from '../../operations/commands/plannable-command.ts'
 import { maskSetting } from '../../swarm/masking/mask-text.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
 import type { StackService } from '../commands/find-advice.ts'
@@ -10,13 +13,15 @@ import type { StackService } from '../commands/find-advice.ts'
  * services. A file that is gone or was a pipe is left out.
  */
 export async function readDeployedServices(
-  [object, verb, ...args]: readonly string[],
+  words: readonly string[],
   environment: NodeJS.ProcessEnv,
 ): Promise<readonly StackService[]> {
-  if (object !== 'stack' || (verb !== 'deploy' && verb !== 'up')) return []
-  const { values: options, positionals } = parseArgs({ args, options: OPTIONS, strict: false })
+  if (!isDeployCommand(words)) return []
+  const { values: options, positionals } = parseArgs({ args: words.slice(2), options: OPTIONS, strict: false })
   const paths = (options['compose-file'] ?? []).flatMap(list => String(list).split(','))
   const files = await Promise.all(paths.map(path => readStackServices(path)))
+  // Compose reads it from the working folder, or from that of the first file.
+  const hasEnvFile = ['.', dirname(paths[0] ?? '')].some(folder => existsSync(join(folder, '.env')))
   return [...Map.groupBy(files.flat(), ([name]) => name)].map(([name, parts]) => {
     // A later file replaces the values of an earlier one.
     const values = [
@@ -31,6 +36,7 @@ export async function readDeployedServices(
         path[0] === 'volumes' && RELATIVE_PATH.test(text) ? text : [],
       ),
       emptyVariables: values.flatMap(value => findEmptyVariables(value, environment)),
+      hasEnvFile,
       interpolatedNames: values.flatMap(({ path: [key, variable = ''], text }) =>
         key === 'environment' && text.includes('$') ? variable : [],
       ),

@@ -74,15 +74,23 @@ const mount = struct('mount.Mount', {
   BindOptions: scrubbedAway(
     nullable(struct('mount.BindOptions', { Propagation: text, NonRecursive: flag, CreateMountpoint: flag })),
   ),
-  VolumeOptions: nullable(
-    struct('mount.VolumeOptions', {
-      NoCopy: flag,
-      Labels: scrubbedAway(labels),
-      Subpath: since('1.45', text),
-      DriverConfig: nullable(
-        struct('mount.Driver', { Name: textAbout('driver'), Options: named('option', mapOf('volume options')) }),
-      ),
-    }),
+  VolumeOptions: named(
+    'volume',
+    nullable(
+      struct('mount.VolumeOptions', {
+        NoCopy: flag,
+        Labels: scrubbedAway(labels),
+        Subpath: since('1.45', text),
+        DriverConfig: unnamed(
+          nullable(
+            struct('mount.Driver', {
+              Name: named('driver', textAbout('driver')),
+              Options: named('option', mapOf('volume options')),
+            }),
+          ),
+        ),
+      }),
+    ),
   ),
   TmpfsOptions: nullable(
     struct('mount.TmpfsOptions', {

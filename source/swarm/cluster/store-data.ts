@@ -10,10 +10,12 @@ import {
   listStoresAt,
   type Store,
 } from '../rules/data-folders.ts'
-import { storesNothing } from '../rules/store-commands.ts'
-import { isWithinPath, type Mount } from '../snapshot/mount.ts'
+import { startsServer, storesNothing } from '../rules/store-commands.ts'
+import { hasNameOfTask, isWithinPath, type Mount } from '../snapshot/mount.ts'
 import { asList, asText, asTexts } from '../snapshot/read-field.ts'
 import type { Service } from '../snapshot/service.ts'
+import { hasContainer } from '../snapshot/task.ts'
+import type { ClusterService } from './cluster.ts'
 import { type Inventory, NO_INVENTORY } from './inventory.ts'
 
 /** Data that is deleted with each task. */
@@ -26,7 +28,11 @@ type TaskData = {
    * file may name another folder.
    */
   readonly isSeen: boolean
+  readonly owner: DataOwner
 }
+
+/** `database`: a well-known store that is seldom a cache. `other`: any other program, or an unknown command. */
+export type DataOwner = 'database' | 'cache' | 'other'
 
 /** `null` if the service stores nothing, or if its data is in a mount. */
 export function findTaskData(service: Service, { nodes }: Inventory): TaskData | null {
@@ -41,12 +47,21 @@ export function findTaskData(service: Service, { nodes }: Inventory): TaskData |
       return findMountOfPath(service, path, folder) === null ? { path, isInVolume: isWithinPath(path, folder) } : []
     const isFolderKnown = store?.folder === folder && (seen !== undefined || hasKnownFolder(store, service.image))
     if (isFolderKnown && store.needsWholeFolder) return checkWholeFolder(service, store) ?? []
-    return hasMountForFolder(service, folder) ? [] : { path: folder, isInVolume: true }
+    return hasMountForFolder(service, folder)
+      ? []
+      : { path: folder, isInVolume: true, mayBeElsewhere: mayConfigureFolder(service) }
   })
   if (unmounted.length === 0) return null
   const place = unmounted.some(({ isInVolume }) => isInVolume) ? 'image-volume' : 'container'
   const isSeen = seen !== undefined && !unmounted.every(({ mayBeElsewhere }) => mayBeElsewhere)
-  return { folders: unmounted.map(({ path }) => path), place, isSeen }
+  const owner = findOwner(service, store === null ? declared.flatMap(listStoresAt) : [store])
+  return { folders: unmounted.map(({ path }) => path), place, isSeen, owner }
+}
+
+/** `stores`: those that the service may run. */
+function findOwner(service: Service, stores: readonly Store[]): DataOwner {
+  if (stores.some(({ isOftenCache }) => isOftenCache)) return stores.length === 1 ? 'cache' : 'other'
+  return stores.some(store => startsServer(readContainer(service).words, store)) ? 'database' : 'other'
 }
 
 /** A folder with data that no mount has. `mayBeElsewhere`: a configuration file may move the data into a mount. */
@@ -54,20 +69,29 @@ type Unmounted = { readonly path: string; readonly isInVolume: boolean; readonly
 
 /** A mount beside the data of such a store, or within it, counts only if a setting names the mount. */
 function checkWholeFolder(service: Service, store: Store): Unmounted | null {
-  const { mounts, configs, image } = service
+  const { mounts, image } = service
   const path = findDefaultDataPath(
     store,
     image,
     mounts.map(({ target }) => target),
   )
-  const written = mounts.filter(mount => mayHoldData(mount) && !CONFIGURATION.test(mount.target))
+  const written = listWrittenMounts(service)
   const isNamed = ({ target }: Mount): boolean =>
     isWithinPath(target, store.folder) && formatSettings(service).includes(target)
   if (findMountOfPath(service, path, store.folder) !== null || written.some(isNamed)) return null
   if (written.length === 0) return { path: store.folder, isInVolume: true }
-  const hasConfiguration = [...mounts, ...configs].some(({ target }) => CONFIGURATION.test(target))
-  return { path, isInVolume: true, mayBeElsewhere: hasConfiguration }
+  return { path, isInVolume: true, mayBeElsewhere: mayConfigureFolder(service) }
 }
+
+const listWrittenMounts = ({ mounts }: Service): readonly Mount[] =>
+  mounts.filter(mount => mayHoldData(mount) && !CONFIGURATION.test(mount.target))
+
+/** Whether a configuration file may move the data into a mount. */
+const mayConfigureFolder = (service: Service): boolean =>
+  listWrittenMounts(service).length > 0 && listFileTargets(service).some(target => CONFIGURATION.test(target))
+
+const listFileTargets = ({ mounts, configs, secrets }: Service): readonly string[] =>
+  [...mounts, ...configs, ...secrets].map(({ target }) => target)
 
 const CONFIGURATION = /\.(?:conf|cnf)$|^\/etc\/(?:postgresql|mysql|my\.cnf\.d)\b/
 
@@ -81,25 +105,65 @@ export type MountedData = {
   readonly pathInSource: string
 }
 
-type StoreData = {
+export type StoreData = {
   readonly path: string
   /** False if the store may have another folder. */
   readonly isKnown: boolean
+  /** The path has the hostname of the container, and each task gets another one. */
+  readonly isPerTask: boolean
+  /** The service certainly runs the server of the store. */
+  readonly isServer: boolean
+  readonly owner: DataOwner
   /** `null` if no mount has the folder. */
   readonly mounted: MountedData | null
 }
 
-/** `null` if the service is not a well-known store. */
-export function findStoreData(service: Service): StoreData | null {
+/** Stands for the hostname that Docker gives to a container. */
+const DEFAULT_HOSTNAME = '<container ID>'
+
+/** `null` if the service is not a well-known store, or if its spec does not show the folder. */
+export function findStoreData(service: Service, defaultHostname = DEFAULT_HOSTNAME): StoreData | null {
   const store = guessStore(service.image)
-  if (store === null) return null
-  const setPath = findSetPath(service, [store])
+  const { variables, words } = readContainer(service)
+  if (store === null || storesNothing(words) || hasUnreadSetting(service, store)) return null
+  const setPath =
+    store.findServerFolder?.(variables, service.settings.hostname || defaultHostname) ?? findSetPath(service, [store])
   const path = setPath ?? findDefaultDataPath(store, service.image)
-  const isKnown = setPath !== null || hasKnownFolder(store, service.image)
   const mount = findMountOfPath(service, path, guessDataFolder(service.image))
-  if (mount === null) return { path, isKnown, mounted: null }
-  const pathInSource = posix.resolve('/', mount.subpath ?? '', posix.relative(posix.resolve('/', mount.target), path))
-  return { path, isKnown, mounted: { mount, pathInSource } }
+  return {
+    path,
+    isKnown: setPath !== null || hasKnownFolder(store, service.image),
+    isPerTask: path.includes(DEFAULT_HOSTNAME) || hasNameOfTask({ source: path }),
+    isServer: startsServer(words, store),
+    owner: findOwner(service, [store]),
+    mounted: mount && { mount, pathInSource: findPathInSource(mount, path) },
+  }
+}
+
+const findPathInSource = ({ subpath = '', target }: Mount, path: string): string =>
+  posix.resolve('/', subpath, posix.relative(posix.resolve('/', target), path))
+
+/** A script may add the option for the folder, and a recording has no variables or arguments. */
+function hasUnreadSetting(service: Service, store: Store): boolean {
+  if (store.unreadSetting === undefined) return false
+  const { words, isPartial } = readContainer(service)
+  const mayAddOption = !startsServer(words, store) && findSetPath(service, [store]) === null
+  if (isPartial || (store.folderWithoutOption !== undefined && mayAddOption)) return true
+  return store.unreadSetting.test([formatSettings(service), ...listFileTargets(service)].join('\n'))
+}
+
+/** The data of a store that the next task does not find in its mount. `hostname`: setting it keeps the data. */
+export type TaskFolder = { readonly hostname: string | null }
+
+/** `null` unless a running task has such data. In the network `host`, a container has the hostname of its node. */
+export function findTaskFolder({ service, slots, kind }: ClusterService): TaskFolder | null {
+  const data = findStoreData(service)
+  if (kind !== 'server' || !data?.isPerTask || !data.isServer || data.mounted === null) return null
+  if (data.mounted.mount.dataAfterMove === 'task-volume' || data.mounted.mount.type === 'tmpfs') return null
+  const [task, ...others] = slots.flatMap(({ runningTasks }) => runningTasks)
+  if (task === undefined || task.networkDrivers.includes('host')) return null
+  const isNamedByDocker = service.settings.hostname === '' && hasContainer(task)
+  return { hostname: isNamedByDocker && others.length === 0 ? task.containerId.slice(0, 12) : null }
 }
 
 /** Finds the unmounted data of a store whose image declares no volume. */
@@ -114,13 +178,18 @@ function guessContainerData(service: Service): TaskData | null {
     findMountOfPath(service, path, null) !== null ||
     hasMountForFolder(service, path) ||
     service.mounts.some(mount => !mount.isReadOnly && isNamed(mount))
-  return isMounted ? null : { folders: [path], place: 'container', isSeen: false }
+  return isMounted ? null : { folders: [path], place: 'container', isSeen: false, owner: findOwner(service, [store]) }
 }
 
 /** The folder that the service sets for one of these stores. Of several values, the last one counts. */
 function findSetPath(service: Service, stores: readonly Store[]): string | null {
   const matches = stores.flatMap(({ setting }) => (setting ? [...formatSettings(service).matchAll(setting)] : []))
-  return matches.at(-1)?.[1]?.replaceAll(RANGE_OF_DRIVES, '$1') ?? null
+  const path = matches.at(-1)?.[1]?.replaceAll(RANGE_OF_DRIVES, '$1') ?? null
+  const [store] = stores
+  if (store?.folderWithoutOption === undefined) return path
+  const { words } = readContainer(service)
+  if (path === null && (words.length === 0 || !startsServer(words, store))) return null
+  return posix.resolve('/', service.settings.workingDirectory || store.folder, path ?? store.folderWithoutOption)
 }
 
 const RANGE_OF_DRIVES = /\{(\w+)\.\.\.\w+\}/g
@@ -131,12 +200,21 @@ function formatSettings(service: Service): string {
   return [...variables, words.join(' ')].join('\n')
 }
 
-function readContainer({ specs }: Service): {
+/** `isPartial`: a recording has left out variables or words. */
+type Container = {
   readonly variables: readonly string[]
   readonly words: readonly string[]
-} {
-  const { Env, Command, Args } = (specs.present as ApiServiceSpec | undefined)?.TaskTemplate?.ContainerSpec ?? {}
-  return { variables: asTexts(Env), words: [...asList(Command), ...asList(Args)].map(asText) }
+  readonly isPartial: boolean
+}
+
+function readContainer({ specs }: Service): Container {
+  const { ContainerSpec, LeftOut } = (specs.present as ApiServiceSpec | undefined)?.TaskTemplate ?? {}
+  const { Env, Command, Args } = ContainerSpec ?? {}
+  return {
+    variables: asTexts(Env),
+    words: [...asList(Command), ...asList(Args)].map(asText),
+    isPartial: Object.keys(LeftOut ?? {}).some(path => /^ContainerSpec\.(?:Env|Command|Args)$/.test(path)),
+  }
 }
 
 /** The innermost mount that has the path. `declared`: the volume of the image, which hides a mount above it. */

@@ -27,6 +27,7 @@ import {
 } from './task-version.ts'
 import { isUpdateFailing, judgeUpdate } from './update-condition.ts'
 import { hasUnfinishedUpdate } from './update-progress.ts'
+import { findOldVolume } from './volume-options.ts'
 
 /** The value of `seen` without a history. Results are cached by this list, because each slot of a service asks for them. */
 export const NONE_SEEN: readonly Task[] = []
@@ -89,6 +90,7 @@ function hasWaitingPreviousTask(entry: ClusterService): boolean {
 const hasPreviousFailedAlike = memoizeLast((entry: ClusterService, now: number, seen: readonly Task[]): boolean => {
   const crashes = listPresentCrashes(entry)
   if (crashes.length === 0) return false
+  if (crashes.some(task => failsByOldVolume(task, entry.service))) return true
   const previous = listPreviousTasks(entry, seen)
   const workedAt = findLastWork(previous, crashes, now)
   const isAlike = (task: Task): boolean => hasCrashed(task, entry.kind) && crashes.some(one => one.error === task.error)
@@ -96,6 +98,12 @@ const hasPreviousFailedAlike = memoizeLast((entry: ClusterService, now: number, 
   // A crash loop soon deletes those tasks. But a program that is killed at its memory limit is also killed at a lower one.
   return workedAt === 0 && hasOnlyMoreMemory(entry.service) && crashes.some(({ exitCode }) => exitCode === EXIT_SIGKILL)
 })
+
+/** The node ignores the options in the spec, so it fails alike with each version that has this volume. */
+function failsByOldVolume({ error }: Task, service: Service): boolean {
+  const old = findOldVolume(error, service)
+  return old !== null && readPreviousVersion(service).mounts.some(({ source }) => source === old.name)
+}
 
 /**
  * Judges the version that a rollback has left, if the tasks of that rollback crash: an old program may be unable to read
@@ -123,7 +131,7 @@ const listPresentCrashes = ({ service, kind, slots }: ClusterService): readonly 
     .filter(task => hasCrashed(task, kind) && task.createdAt >= (service.update?.startedAt ?? service.updatedAt))
 
 /** The last time at which a task ran that has clearly outlived these crashed ones; 0 if none has. */
-function findLastWork(tasks: readonly Task[], crashes: readonly Task[], now: number): number {
+export function findLastWork(tasks: readonly Task[], crashes: readonly Task[], now: number): number {
   const proofMs = findProofMs(crashes, PROVING_RUN.otherVersion)
   return tasks.filter(mayHaveRun).reduce((last, task) => {
     const [from, to] = isTerminal(task.state) ? [task.createdAt, task.stateAt] : [task.stateAt, now]

@@ -3,13 +3,15 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { getField } from '../../basics/objects.ts'
 import { formatCount } from '../../basics/text.ts'
 import { HOUR_MS } from '../../basics/time-units.ts'
-import { readAcceptance } from '../cluster/accepted-risk.ts'
+import { isServiceAccepted } from '../cluster/accepted-risk.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts'
 import type { MissingData } from '../cluster/local-data.ts'
 import { explainMissingData, findMissingData, isOnlyCache, isPath, mayHaveLeftData } from '../cluster/local-data.ts'
 import { findNotableServices } from '../cluster/notable.ts'
 import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
+import { findSharedData } from '../cluster/shared-data.ts'
 import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
+import type { Service } from '../snapshot/service.ts'
 import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
 import { formatSubjects, serviceSubject, slotSubject } from './subject.ts'
 
@@ -80,6 +82,21 @@ export const checkLabels = ({ services }: JoinedParts): readonly CheckResult[] =
     return [{ id, kind: 'invalid-label', severity: 'advice', subjects: [serviceSubject(entry)], value }]
   })
 
+/** Finds well-known stores whose running tasks write to the same data. */
+export function checkSharedData({ services }: JoinedParts): readonly CheckResult[] {
+  const listNodeIds = (service: Service): readonly string[] =>
+    (services.find(entry => entry.service === service)?.slots ?? []).flatMap(({ runningTasks }) =>
+      runningTasks.map(({ nodeId }) => nodeId),
+    )
+  const all = services.map(({ service }) => service)
+  return findSharedData(all, listNodeIds).flatMap(({ place, mount, services: writers }) =>
+    groupIntoFinding(
+      writers.map(service => serviceSubject({ service })),
+      { id: `shared-data ${place}`, kind: 'shared-data', severity: 'advice', source: mount.source },
+    ),
+  )
+}
+
 /** Finds services that do not run on the nodes with their data. */
 export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
   findNotableServices(cluster.services).flatMap(entry => {
@@ -107,7 +124,7 @@ function isFreshLoss(missing: MissingData, { snapshot }: Cluster): boolean {
   const { entry, mounts, movedAt, evidence } = missing
   if (evidence === 'visited' || entry.kind !== 'server' || entry.desired !== 1) return false
   if (mounts.every(isPath) || isOnlyCache(missing)) return false
-  return snapshot.takenAt - movedAt < HOUR_MS && readAcceptance(entry.service.labels) !== 'true'
+  return snapshot.takenAt - movedAt < HOUR_MS && !isServiceAccepted(entry.service)
 }
 
 export const SERVICE_EXPLANATIONS = {
@@ -122,6 +139,10 @@ export const SERVICE_EXPLANATIONS = {
   'mixed-versions': ({ subjects, newVersion, renewed }) => ({
     text: `${formatSubjects(subjects, 'service', 'has', 'have')} an older version than ${newVersion}`,
     why: `${newVersion} is in use in ${formatNames(renewed)}, so a rotation may be unfinished. Keep the old content valid until it is done`,
+  }),
+  'shared-data': ({ source, subjects }) => ({
+    text: `${formatCount(subjects.length, 'database')} write to the same data in ${source}`,
+    why: 'That can destroy it. Without --prune, a service that is renamed in a stack file also runs under its old name',
   }),
   'invalid-label': ({ value, subjects: [first] }) => ({
     text: `The label ${KEEPS_RUNNING_LABEL} of ${first.name} is ignored: "${value}" is not true or false`,

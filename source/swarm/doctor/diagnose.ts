@@ -11,7 +11,7 @@ import { checkNodeSetup, checkNodes } from './check-nodes.ts'
 import { checkEngineRestarts, checkOutages } from './check-outages.ts'
 import { checkRedundancy } from './check-redundancy.ts'
 import { checkRoles } from './check-roles.ts'
-import { checkImages, checkLabels, checkLocalData } from './check-services.ts'
+import { checkImages, checkLabels, checkLocalData, checkSharedData } from './check-services.ts'
 import { checkSlots } from './check-slots.ts'
 import { checkUpdateStates } from './check-updates.ts'
 import {
@@ -83,6 +83,7 @@ export const CHECKS: readonly CheckDefinition[] = [
   { check: checkHistoryLimit, reads: 'cluster', isInReports: false },
   { check: checkRedundancy, reads: 'objects', isInReports: false },
   { check: checkImages, reads: 'objects', isInReports: false },
+  { check: checkSharedData, reads: 'objects', isInReports: false },
   { check: checkLabels, reads: 'objects', isInReports: false },
   { check: checkNodeSetup, reads: 'objects', isInReports: false },
   { check: checkNodes, reads: 'context', isInReports: true },
@@ -166,6 +167,7 @@ const RANKS = [
   ],
   ['node-down', 'network-fault'],
   ['node-flapping', 'engine-restarted', 'agent-stuck', 'agent-was-stuck', 'data-left', 'low-disk', 'rotation-waits'],
+  ['shared-data'],
   ['mixed-versions'],
   // The overview often has one row for tips, and the tips below about the managers can stay for years.
   ['no-tolerance', 'idle-node'],

@@ -2,6 +2,7 @@ import { explainReferenceReplacement, findReferenceInError } from '../cluster/re
 import { hasServiceRun } from '../cluster/replacement.ts'
 import { readPreviousVersion } from '../cluster/task-version.ts'
 import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
+import { findOldVolume, type OldVolume } from '../cluster/volume-options.ts'
 import type { Service } from '../snapshot/service.ts'
 import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, PLUGIN_MISSING, runOnNode } from './known-error.ts'
 
@@ -92,6 +93,12 @@ export const MOUNT: ErrorStep = {
     },
   ],
   details: [
+    {
+      sentence: /local volume: mount /,
+      isRuledOut: failure => findOldVolumeOf(failure) === null,
+      cause: explainOldVolume,
+      fixes: () => [advise('other', 'Give the volume a new name: nodes that have it keep its old options')],
+    },
     PLUGIN_MISSING,
     DISK_FULL,
     {
@@ -155,6 +162,13 @@ export const MOUNT: ErrorStep = {
       fixes: () => [advise('other', 'Create the target in the outer mount, or choose another target')],
     },
   ],
+}
+
+const findOldVolumeOf = ({ task, service }: Failure): OldVolume | null => service && findOldVolume(task.error, service)
+
+function explainOldVolume(failure: Failure): string {
+  const old = findOldVolumeOf(failure)
+  return `${failure.node} keeps the old options of the volume ${old?.name}: the service no longer has ${old?.value}`
 }
 
 const formatWorkingNodes = ({ workingNodes }: Failure): string =>

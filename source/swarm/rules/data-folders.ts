@@ -10,6 +10,20 @@ export type Store = {
   readonly setting?: RegExp
   /** A mount must contain its data folder. For other stores, a mount below `folder` may have all their data. */
   readonly needsWholeFolder?: true
+  /** The commands that start it. By default, its `names`. */
+  readonly servers?: readonly string[]
+  readonly isOftenCache?: true
+  /** Finds its major version in a tag. It can't read the data of another one. */
+  readonly majorVersion?: RegExp
+  /**
+   * The program's own default, relative to its working folder. It applies if a service replaces the arguments of the image,
+   * which name `folder`. That is also the working folder of the image.
+   */
+  readonly folderWithoutOption?: string
+  /** Finds the folder of one server within `folder`. */
+  readonly findServerFolder?: (variables: readonly string[], hostname: string) => string
+  /** Finds a setting or the target of a file that may move its data, and that these rules can't read. */
+  readonly unreadSetting?: RegExp
 }
 
 const PATH = String.raw`["']?(/[^\s"';]*)`
@@ -24,7 +38,42 @@ const MINIO_DRIVE = new RegExp(
   'gm',
 )
 
-const POSTGRES = { names: ['postgres', 'postgis'], setting: matchVariable('PGDATA') }
+/** Source: docker-library/postgres docker-entrypoint.sh. From version 18, it also refuses old data in another folder. */
+const POSTGRES = {
+  names: ['postgres', 'postgis'],
+  setting: matchVariable('PGDATA'),
+  majorVersion: /^:(9\.\d|[12]\d)(?!\d)/,
+}
+
+/** Source: prometheus/prometheus Dockerfile, cmd/prometheus/main.go */
+const PROMETHEUS: Store = {
+  names: ['prometheus'],
+  folder: '/prometheus',
+  setting: /--storage\.tsdb\.path[= ]+["']?([^\s"';]+)/g,
+  folderWithoutOption: 'data',
+  unreadSetting: /--agent\b|--enable-feature[= ]\S*\bagent\b|storage\.local\.path|tsdb\.path[= ]\S*\$/,
+}
+
+const RABBITMQ: Store = {
+  names: ['rabbitmq'],
+  servers: ['rabbitmq-server'],
+  folder: '/var/lib/rabbitmq',
+  setting: matchVariable('RABBITMQ_MNESIA_(?:BASE|DIR)'),
+  findServerFolder: findRabbitFolder,
+  unreadSetting: /rabbitmq-env\.conf|CONF_ENV_FILE=|^\/etc\/rabbitmq\/?$/m,
+}
+
+/**
+ * The folder has the name of the node. A node name without a host gets the hostname too.
+ * Source: rabbitmq/rabbitmq-server deps/rabbit_common/src/rabbit_env.erl
+ */
+function findRabbitFolder(variables: readonly string[], hostname: string): string {
+  const readExactly = (name: string) => variables.findLast(one => one.startsWith(`${name}=`))?.slice(name.length + 1)
+  const read = (name: string) => readExactly(`RABBITMQ_${name}`) || readExactly(name)
+  const name = read('NODENAME') || 'rabbit'
+  const node = name.includes('@') ? name : `${name}@${hostname}`
+  return read('MNESIA_DIR') || `${read('MNESIA_BASE') || '/var/lib/rabbitmq/mnesia'}/${node}`
+}
 
 /**
  * The images of these stores declare a volume for their folder. Many other images declare volumes that hold nothing of
@@ -33,16 +82,28 @@ const POSTGRES = { names: ['postgres', 'postgis'], setting: matchVariable('PGDAT
 const STORES_WITH_VOLUME: readonly Store[] = [
   { ...POSTGRES, tag: /:(?:9|1[0-7])\b/, folder: '/var/lib/postgresql/data' },
   { ...POSTGRES, folder: '/var/lib/postgresql', needsWholeFolder: true },
-  { names: ['mysql', 'mariadb'], folder: '/var/lib/mysql', setting: matchOption('datadir'), needsWholeFolder: true },
-  { names: ['mongo'], folder: '/data/db', setting: matchOption('dbpath') },
-  { names: ['redis', 'valkey'], folder: '/data', setting: matchOption('dir') },
+  {
+    names: ['mysql', 'mariadb'],
+    servers: ['mysqld', 'mariadbd'],
+    folder: '/var/lib/mysql',
+    setting: matchOption('datadir'),
+    needsWholeFolder: true,
+  },
+  { names: ['mongo'], servers: ['mongod'], folder: '/data/db', setting: matchOption('dbpath') },
+  {
+    names: ['redis', 'valkey'],
+    servers: ['redis-server', 'valkey-server'],
+    folder: '/data',
+    setting: matchOption('dir'),
+    isOftenCache: true,
+  },
   { names: ['neo4j'], folder: '/data', setting: matchVariable('NEO4J_(?:server|dbms)_directories_data') },
-  { names: ['minio'], folder: '/data', setting: MINIO_DRIVE },
-  { names: ['rabbitmq'], folder: '/var/lib/rabbitmq', setting: matchVariable('RABBITMQ_MNESIA_(?:BASE|DIR)') },
+  { names: ['minio'], servers: ['minio', 'server'], folder: '/data', setting: MINIO_DRIVE },
+  RABBITMQ,
   { names: ['cassandra'], folder: '/var/lib/cassandra' },
   { names: ['couchdb'], folder: '/opt/couchdb/data' },
   { names: ['clickhouse-server'], folder: '/var/lib/clickhouse' },
-  { names: ['prometheus'], folder: '/prometheus', setting: matchOption(String.raw`storage\.tsdb\.path`) },
+  PROMETHEUS,
 ]
 
 /**
@@ -55,7 +116,7 @@ const OTHER_STORES: readonly Store[] = [
   { names: ['opensearch'], folder: '/usr/share/opensearch/data' },
   { names: ['meilisearch'], folder: '/meili_data' },
   { names: ['qdrant'], folder: '/qdrant/storage' },
-  { names: ['cockroach'], folder: '/cockroach/cockroach-data' },
+  { names: ['cockroach'], servers: ['start', 'start-single-node'], folder: '/cockroach/cockroach-data' },
   { names: ['victoria-metrics'], folder: '/victoria-metrics-data' },
   { names: ['mssql/server'], folder: '/var/opt/mssql' },
 ]
@@ -74,6 +135,10 @@ export function guessStore(image: string): Store | null {
 
 /** `:15-alpine`, or `''`. */
 const readTag = (image: string): string => image.slice(repositoryOf(image).length).split('@', 1)[0] ?? ''
+
+/** `null` if the tag has no version, or if the store reads the data of other versions. */
+export const findMajorVersion = (image: string): string | null =>
+  guessStore(image)?.majorVersion?.exec(readTag(image))?.[1] ?? null
 
 /** The volume that an image probably declares. */
 export function guessDataFolder(image: string): string | null {

@@ -1,14 +1,30 @@
 /*
  * The image of a store is also used for its clients, and as a cache. Only the command shows that. A command that these rules
- * don't understand may store data.
+ * don't understand may store data, but does not count as a server.
  */
+
+import type { Store } from './data-folders.ts'
 
 /** Whether a container with this command and these arguments writes nothing into the folder of its store. */
 export function storesNothing(words: readonly string[]): boolean {
-  const command = words.map(word => word || '""').join(' ')
-  const steps = command.replaceAll(SUBSTITUTION, '').split(SEPARATOR).map(listWordsFromProgram)
-  const mainSteps = steps.filter(([program]) => program !== undefined && !TOOL.test(program))
+  const mainSteps = listSteps(words).filter(([program]) => program !== undefined && !TOOL.test(program))
   return mainSteps.length > 0 && mainSteps.every(step => CLIENT.test(step[0] ?? '') || isCacheServer(step))
+}
+
+/** Whether the words certainly start the server of the store, and let it store data. Its image does that for options alone. */
+export function startsServer(words: readonly string[], { names, servers = names }: Store): boolean {
+  const hasOnlyOptions = words[0]?.startsWith('-') ?? true
+  const isServer = (step: readonly string[]): boolean =>
+    servers.includes(step.find(word => !ENTRYPOINT.test(word)) ?? '')
+  return (hasOnlyOptions || listSteps(words).some(isServer)) && !storesNothing(words)
+}
+
+const ENTRYPOINT = /^\S*entrypoint(?:\.sh)?$/
+
+/** The commands of a script, each from its program on. */
+function listSteps(words: readonly string[]): readonly (readonly string[])[] {
+  const command = words.map(word => word || '""').join(' ')
+  return command.replaceAll(SUBSTITUTION, '').split(SEPARATOR).map(listWordsFromProgram)
 }
 
 const SUBSTITUTION = /\$\([^()]*\)|`[^`]*`/g

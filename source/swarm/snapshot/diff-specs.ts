@@ -72,6 +72,8 @@ export const shortenTitle = (title: string): string =>
   title
     .replace(/^resources (limit|reservation)s (memory|CPU|pids)$/, '$2 $1')
     .replace(/^preferences (\d+) spread spread descriptor$/, 'placement preference $1')
+    .replace(/^(mount .* volume) option o$/, '$1 options')
+    .replace(/^(mount .* volume) option (device|type)$/, '$1 $2')
 
 /** `secret cert` for each setting of this secret. Other settings keep their title. */
 function findReferenceTitle({ title, listItem }: SettingChange): string {

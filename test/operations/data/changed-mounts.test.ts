@@ -50,7 +50,7 @@ describe('an update that keeps a volume', () => {
       'moves it for PostgreSQL 18',
       at(DATA),
       { ...at(PARENT), Image: 'postgres:18' },
-      `red db starts without its data: it reads ${PARENT}/18/docker, but the data in db is then at ${PARENT}`,
+      "red db can't read its data in db: it is from version 15, so migrate it to 18 first",
     ],
     ['moves PGDATA with it', at(DATA), { ...at('/pg'), Env: ['PGDATA=/pg'] }, ''],
     ['adds a slash to its path', at(DATA), at(`${DATA}/`), ''],

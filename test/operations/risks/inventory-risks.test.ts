@@ -8,7 +8,7 @@ import { NO_INVENTORY } from '../../../source/swarm/cluster/inventory.ts'
 import { apiManager, apiNode, apiService, apiTask, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { bind, readOnly, volume } from '../../helpers/builders/mounts.ts'
-import { forceUpdate, onNode, serviceRef } from '../../helpers/builders/operation.ts'
+import { forceUpdate, onNode } from '../../helpers/builders/operation.ts'
 import { withTemplate } from '../../helpers/builders/placement.ts'
 import { gap, move, planOf } from '../../helpers/builders/plan.ts'
 
@@ -162,8 +162,8 @@ describe('the image of a task that leaves its node', () => {
   test('a force update may return to its node, and a new image has a check of its own', () => {
     const inventory = { registry, nodes: nodesWith({ m1: [], w2: [] }) }
     assert.deepEqual(judge(listExpectedMoves([forceUpdate('app')], cluster), cluster, inventory), ['warning rejected'])
-    const operations = [{ kind: 'change-image', ...serviceRef('app'), image: 'app:2' }]
-    const plan = planOf({ operations, moves: [move('app.1', 'w1', 'w2')] })
+    const newSettings = new Map([[serviceIdOf('app'), { ...cluster.services[0].service, image: 'app:2' }]])
+    const plan = planOf({ newSettings, moves: [move('app.1', 'w1', 'w2')] })
     assert.deepEqual(judge(listPlannedMoves(plan, cluster), cluster, inventory), [])
   })
 
@@ -184,11 +184,11 @@ describe('a volume that the image declares', () => {
   for (const [image, mounts, seen, expected] of [
     ['redis:8', [], null, ['warning image-volume']],
     [`mirror.example.com:5000/library/mongo:7${DIGEST}`, [], null, ['warning image-volume']],
-    ['redis:8', [], ['/data'], ['danger data-deleted']],
+    ['redis:8', [], ['/data'], ['danger tolerated-loss']],
     ['redis:8', [], [], ['warning no-volume']],
     ['valkey/valkey:9', [at('/data')], [], []],
     ['queue:1', [], [], []],
-    ['redis:8', [at('/data/backups')], ['/data'], ['danger data-deleted']],
+    ['redis:8', [at('/data/backups')], ['/data'], ['danger tolerated-loss']],
     ['linuxserver/mariadb:11', [at('/config')], null, []],
     ['lscr.io/linuxserver/mariadb', [], null, ['warning no-volume']],
     ['queue:1', [], null, []],
@@ -236,6 +236,7 @@ describe('a volume that the image declares', () => {
       ['/var/lib/mysql'],
       ['warning image-volume'],
     ],
+    ['mongo:7', [at('/srv/db'), at('/etc/mongod.conf', bind('/srv/m.conf'))], ['/data/db'], ['warning image-volume']],
     ['rabbitmq:4', [at('/var/lib/rabbitmq/mnesia')], ['/var/lib/rabbitmq'], []],
   ]) {
     const targets = mounts.map(({ Type, Target }) => `${Type} ${Target}`).join() || 'no mount'
@@ -257,7 +258,8 @@ describe('a volume that the image declares', () => {
     ['minio/minio', 'server --certs-dir /certs /data', '/certs', '/data', '/data: its image declares'],
     ['minio/minio', 'server /export', '/backups', '/data', '/export: it has no volume there'],
     ['prom/prometheus', '--storage.tsdb.path=/data', '/data', '/prometheus', null],
-    ['prom/prometheus', '--config.file=/etc/prom/a.yml', '/etc/prom', '/prometheus', '/prometheus: its image'],
+    ['prom/prometheus', '--config.file=/etc/prom/a.yml', '/etc/prom', '/prometheus', '/prometheus/data: its image'],
+    ['prom/prometheus', '--storage.tsdb.path=db', '/prometheus/db', '/prometheus', null],
     ['redis:7', 'redis-server --dir /store', '/store', '/data', null],
     ['redis:7', 'redis-server /etc/redis/redis.conf', '/etc/redis', '/data', '/data: its image declares'],
     ['mongo:7', 'mongod --dbpath "/srv/db"', '/srv', '/data/db', null],

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
+import { listCommandRisks } from '../../../source/operations/commands/summarise-command-plan.ts'
 import { planRequests, printPlan, withContainer, withTaskSettings } from '../../helpers/operations/command-plans.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
@@ -130,3 +131,44 @@ for (const [kind, settings, use] of [
     assert.doesNotMatch(printPlan(unneeded), /rollback/)
   })
 }
+
+for (const [hasEnvFile, expected] of [
+  [false, 'no value for $DOMAIN'],
+  [true, 'no value for $DOMAIN: docker stack deploy does not read .env'],
+])
+  test(expected, () => {
+    const file = { name: 'web', ignoredKeys: [], relativePaths: [], interpolatedNames: [], emptyVariables: ['$DOMAIN'] }
+    const plan = planRequests(simulatedSwarm(), () => {}, { stackServices: [{ ...file, hasEnvFile }] })
+    assert.equal(plan.advice[0].text, expected)
+  })
+
+for (const [what, verb, { exitCode = 0, prunes = false }, expected] of [
+  ['a deploy names it, with the same result', 'stack deploy', {}, ['left-service shop_db ']],
+  ['a deploy with --prune does not', 'stack deploy', { prunes: true }, []],
+  ['a failed deploy does not, because it may not have reached it', 'stack deploy', { exitCode: 1 }, []],
+  ['an update of one service does not', 'service update', {}, []],
+])
+  test(`a service has left its stack file: ${what}`, () => {
+    const swarm = simulatedSwarm()
+    for (const Name of ['shop_web', 'shop_db', 'blog_db'])
+      swarm.create({ ...serviceSpec(Name), Labels: { 'com.docker.stack.namespace': Name.slice(0, 4) } })
+    swarm.create(serviceSpec('alone'))
+    swarm.pass(10_000)
+    const plan = planRequests(
+      swarm,
+      ({ call, changeService }) => {
+        if (prunes) call('DELETE', '/services/shop_db')
+        changeService('shop_web', same => same)
+      },
+      { words: ['docker', ...verb.split(' ')], exitCode },
+    )
+    assert.deepEqual(listAdvice(plan), expected)
+    if (expected.length === 0) return
+    const text = 'shop_db: not in the stack file: --prune removes it'
+    assert.equal(judgePlan(plan), 'unchanged')
+    assert.ok(printPlan(plan).startsWith(`! ${text}\n`))
+    assert.deepEqual(
+      listCommandRisks(plan).map(risk => risk.text),
+      [text],
+    )
+  })

@@ -74,7 +74,7 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
   }
 }
 
-/** Logs in to the nodes only if the configuration has `measure`. */
+/** Logs in to the other nodes only if the configuration has `measure`. */
 async function addInventory(
   plan: CommandPlan,
   found: FirstReading,

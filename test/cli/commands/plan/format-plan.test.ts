@@ -61,7 +61,10 @@ describe('a plan of 18 services', () => {
   const plan = planRequests(
     swarm,
     ({ call, changeService }) => {
-      const mounts = withContainer({ Mounts: [{ Type: 'volume', Source: 'data', Target: '/data' }] })
+      const mounts = withContainer({
+        Image: 'shop/files:1',
+        Mounts: [{ Type: 'volume', Source: 'data', Target: '/data' }],
+      })
       call('POST', '/services/create', mounts(serviceSpec('shop_db', { ports: [8080, 8443] })))
       call('DELETE', `/services/${names[16]}`)
       changeService(names[15], withTaskSettings({ Placement: { Constraints: ['node.labels.gpu==yes'] } }))
@@ -89,7 +92,7 @@ describe('a plan of 18 services', () => {
       text,
       /^ {4}label rule ….*Host\(old\.example\.com… → ….*Host\(new\.example\.com…\n {4}mount data at \/data added$/m,
     )
-    assert.match(text, /^\+ shop_db\n {4}image redis:8, 1 replica on any of 5 nodes$/m)
+    assert.match(text, /^\+ shop_db\n {4}image shop\/files:1, 1 replica on any of 5 nodes$/m)
     assert.match(text, /^ {4}ports 8080:80, 8443:80\n {4}mount data at \/data$/m)
   })
 
