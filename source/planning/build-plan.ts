@@ -2,30 +2,20 @@ import { memoize } from '../basics/memoize.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { Operation } from '../operations/operation.ts'
 import type { Plan, PlannedLeaderChange, PlannedShortage, PlannedUpdate } from '../operations/plan/plan.ts'
-import { matchesConstraints } from '../simulator/scheduler/filters.ts'
 import { withTag } from '../simulator/state/images.ts'
-import {
-  isLiveTask,
-  isTaskBefore,
-  type StoredService,
-  type StoredTask,
-  slotKey,
-  type UpdateStatus,
-} from '../simulator/state/objects.ts'
+import { isLiveTask, isTaskBefore, type StoredTask, slotKey, type UpdateStatus } from '../simulator/state/objects.ts'
 import { tasksOfService } from '../simulator/state/store.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
-import { findSharedData, type SharedData } from '../swarm/cluster/shared-data.ts'
 import { readKeptReplicas } from '../swarm/cluster/stacks.ts'
-import { guessStore } from '../swarm/rules/data-folders.ts'
-import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { createNodeNames, readNode } from '../swarm/snapshot/node.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { listVoterIds } from './copied-quorum.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 import { findMoves, type NodeNames, type SimulationRuns, toPlannedNode } from './find-moves.ts'
+import { findNewSharedData } from './new-shared-data.ts'
 import { readUpdateState } from './read-copy.ts'
-import { readSpec } from './service-kinds.ts'
+import { readStoredService } from './service-kinds.ts'
 import type { SimulationRun } from './simulate-operations.ts'
 import { measureTaskTimes } from './task-times.ts'
 import {
@@ -63,7 +53,7 @@ export function buildPlan(
     assumptions: findUntriedImages(run, effects.moves),
     missingObjects: findMissingObjects(run),
     newSettings: readNewSettings(run),
-    sharedData: findNewSharedData(run.copy),
+    sharedData: findNewSharedData(run.copy, effects.moves),
     updates: findUpdateResults(runs, baseline),
     quorum: run.quorum,
     leaderChange: findNewLeader(run, nodeNames),
@@ -77,29 +67,6 @@ export function buildPlan(
 function readNewSettings({ copy, changedServiceIds }: SimulationRun): ReadonlyMap<string, Service> {
   const services = [...changedServiceIds].flatMap(id => copy.swarm.services[id] ?? [])
   return new Map(services.map(service => [service.id, readStoredService(service)]))
-}
-
-const readStoredService = ({ id, spec }: StoredService): Service => ({ ...readSpec(spec), id })
-
-/** Judges by the constraints, because any later restart may bring two services to one node. */
-function findNewSharedData({ initial, swarm }: SwarmCopy): readonly SharedData[] {
-  const find = ({ services, nodes }: SwarmCopy['initial']): readonly SharedData[] => {
-    const isOld = ({ id, spec }: StoredService): boolean => isSameSpec(spec, initial.services[id]?.spec)
-    const stores = Object.values(services).filter(({ spec }) => guessStore(imageOf(spec.TaskTemplate)) !== null)
-    return findSharedData(
-      stores.toSorted((one, other) => Number(isOld(one)) - Number(isOld(other))).map(readStoredService),
-      ({ id }) =>
-        Object.values(nodes).flatMap(node =>
-          matchesConstraints(services[id]?.spec.TaskTemplate, node) ? node.id : [],
-        ),
-    )
-  }
-  const before = new Map(find(initial).map(shared => [shared.place, shared]))
-  return find(swarm).filter(({ place, services, isCertain }) => {
-    const old = before.get(place)
-    const hasNewService = services.some(({ id }) => !old?.services.some(service => service.id === id))
-    return hasNewService || (isCertain && !old?.isCertain)
-  })
 }
 
 /** Returns the changed services that keep their tasks, although one of them keeps failing. */

@@ -30,6 +30,8 @@ export const readSpec = memoize(
     readService({ ID: '', Spec: spec, Endpoint: { Ports: spec.EndpointSpec?.Ports ?? [] } }),
 )
 
+export const readStoredService = ({ id, spec }: StoredService): Service => ({ ...readSpec(spec), id })
+
 const isServerSpec = memoize((spec: ApiServiceSpec): boolean => isAlwaysServer(readSpec(spec)))
 
 /** Whether the task has ended although it should not have, and has not recycled itself. */

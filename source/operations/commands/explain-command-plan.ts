@@ -87,7 +87,7 @@ function listNotes(plan: CommandPlan): readonly string[] {
   return [
     ...explainCommandDuration(plan),
     `Quorum: ${isSame ? `unchanged, ${formatTolerance(after)}` : change}`,
-    ...(harmsStore ? [`To accept the risk to its data, label the service ${ACCEPT_RISK_LABEL}=true`] : []),
+    ...(harmsStore ? [`To accept this risk, label the service ${ACCEPT_RISK_LABEL}=true (deploy.labels)`] : []),
   ]
 }
 

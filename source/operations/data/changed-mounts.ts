@@ -3,8 +3,9 @@
 import { posix } from 'node:path'
 import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
-import { findStoreData, findTaskFolder, type MountedData } from '../../swarm/cluster/store-data.ts'
+import { findStoreData, findTaskFolder, type MountedData, type StoreData } from '../../swarm/cluster/store-data.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { dropRepeatedVolumes, fillMountsForTasks, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
 import { findLastWork, hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
@@ -69,9 +70,10 @@ function explainKeptData(entry: ClusterService, next: Service, kept: KeptMount, 
   ]
   const [major, nextMajor] = [findMajorVersion(service.image), findMajorVersion(next.image)]
   if (major !== null && nextMajor !== null && major !== nextMajor) {
-    const dataMajor = findMajorOfData(entry, kept.old, cluster)
+    const isNewVolume = after.mounted !== null && !kept.successors.includes(after.mounted.mount)
+    const dataMajor = isNewVolume ? null : findMajorOfData(entry, kept.old, cluster)
     if (dataMajor === null || dataMajor === nextMajor) return []
-    const cause = `it is from version ${dataMajor}, so migrate it to ${nextMajor} first`
+    const cause = `the files are from version ${dataMajor}. Migrate them to ${nextMajor} first`
     return describe('data-unreadable', `can't read its data in ${kept.name}: ${cause}`)
   }
   // No later task would have found the data of an ended one.
@@ -79,11 +81,13 @@ function explainKeptData(entry: ClusterService, next: Service, kept: KeptMount, 
   // The tag of another image doesn't prove that its folder differs.
   const versions = [after, findStoreData({ ...next, image: service.image }, hostname)]
   if (versions.some(version => isSameData(before.mounted, version?.mounted ?? null, kept))) return []
-  return describe('data-misplaced', `starts without its data: ${explainOtherPlace(before.mounted, after.path, kept)}`)
+  return describe('data-misplaced', `starts without its data: ${explainOtherPlace(before.mounted, after, kept)}`)
 }
 
-/** The major version that has last worked on the data in a mount. `null` if only crashes are known. */
-function findMajorOfData({ service, slots, kind }: ClusterService, { source }: Mount, cluster: Cluster): string | null {
+/** The major version that has last worked on the data in a mount. `null` if none is known to have worked. */
+function findMajorOfData(entry: ClusterService, { source }: Mount, cluster: Cluster): string | null {
+  if (!hasServiceRun(entry)) return null
+  const { service, slots, kind } = entry
   const hasMount = ({ template }: Task | Service): boolean => template.mountSources.includes(source)
   const tasks = slots.flatMap(slot => slot.tasks).filter(hasMount)
   const crashes = tasks.filter(task => hasCrashed(task, kind))
@@ -129,12 +133,12 @@ function listKeptMounts(entry: ClusterService, next: Service, cluster: Cluster):
 const isSameData = (old: MountedData | null, now: MountedData | null, { successors }: KeptMount): boolean =>
   now !== null && successors.includes(now.mount) && now.pathInSource === old?.pathInSource
 
-/** `path`: the folder that the store reads afterwards. */
-function explainOtherPlace(old: MountedData, path: string, kept: KeptMount): string {
+function explainOtherPlace(old: MountedData, { path, folderOption }: StoreData, kept: KeptMount): string {
   const [{ target, subpath = '' }] = kept.successors
   const dataPath = posix.resolve('/', target, posix.relative(posix.resolve('/', subpath), old.pathInSource))
+  const advice = folderOption === undefined ? '' : `. Use ${folderOption}=${dataPath}`
   return isWithinPath(dataPath, target) && !isSamePath(dataPath, path)
-    ? `it reads ${path}, but the data in ${kept.name} is then at ${dataPath}`
+    ? `it reads ${path}, but the data in ${kept.name} is then at ${dataPath}${advice}`
     : `${path} then no longer has the data in ${kept.name}`
 }
 

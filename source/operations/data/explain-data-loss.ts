@@ -223,8 +223,8 @@ export const explainAnonymousVolumes = (services: readonly ServiceData[], isCert
 export function explainTaskFolder(data: ServiceData): readonly Risk[] {
   if (data.taskFolder === null) return []
   const { hostname } = data.taskFolder
-  const advice = hostname === null ? '' : `. To keep the data, set the hostname ${hostname}`
-  const clause = `starts empty: its data folder is named after the container${advice}`
+  const advice = hostname === null ? '' : `. Keep that name with the hostname ${hostname}, also in the stack file`
+  const clause = `will start empty: its data folder is named after the container${advice}`
   return [rateStoreHarm({ ...danger('data-deleted', data, `${data.name} ${clause}`), clause }, data.isAccepted)]
 }
 

@@ -36,6 +36,7 @@ import { findAdvice, listLoweredLimits, type StackService } from './find-advice.
 import { listKnownValues } from './known-values.ts'
 import { listUnknowns } from './list-unknowns.ts'
 import { findNodeProblems } from './node-problems.ts'
+import { explainSuccessor } from './renamed-services.ts'
 import { findServiceProblems, type ServiceEffects } from './service-problems.ts'
 import type { Write } from './writes.ts'
 
@@ -164,16 +165,13 @@ function selectOutput(output: string, { dockerWords: [, verb], exitCode }: Comma
 }
 
 /** Finds the data that a task could leave behind later, with the specs and the nodes as they are after the command. */
-function findLaterRisks(
-  writes: readonly Write[],
-  { copy, changedServiceIds }: CommandRun,
-  cluster: Cluster,
-): readonly Risk[] {
+function findLaterRisks(writes: readonly Write[], run: CommandRun, cluster: Cluster): readonly Risk[] {
+  const { copy, changedServiceIds } = run
   const { nodes } = writes.some(({ kind }) => kind === 'node') ? readCluster(copy) : cluster
   return cluster.services.flatMap(entry => {
     const { id } = entry.service
     const after = copy.swarm.services[id]
-    if (after === undefined) return []
+    if (after === undefined) return explainSuccessor(entry, run, cluster)
     if (!changedServiceIds.has(id)) return explainNewPlacement(entry, entry.service, nodes, cluster)
     const next = readSpec(after.spec)
     return [...explainKeptMounts(entry, next, cluster), ...explainNewPlacement(entry, next, nodes, cluster)]

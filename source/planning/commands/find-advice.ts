@@ -11,7 +11,7 @@ import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { isPerSlot } from '../../swarm/cluster/task-volumes.ts'
 import { isSecretName } from '../../swarm/masking/masking.ts'
 import { stackOf } from '../../swarm/snapshot/service.ts'
-import { readSpec } from '../service-kinds.ts'
+import { readSpec, readStoredService } from '../service-kinds.ts'
 import type { ServiceEffects } from './service-problems.ts'
 
 /** The facts of a service in a stack file that its spec does not show. Several deploys can have the same service. */
@@ -67,7 +67,7 @@ export function findAdvice(input: AdviceInput): readonly PlanAdvice[] {
 /** Finds the services of the deployed stack that its files no longer have. */
 function findLeftServices({ isWholeDeploy, sentIds, swarm }: AdviceInput): readonly PlanAdvice[] {
   if (!isWholeDeploy) return []
-  const services = Object.values(swarm.services).map(({ id, spec }) => ({ ...readSpec(spec), id }))
+  const services = Object.values(swarm.services).map(readStoredService)
   const stacks = new Set(services.filter(({ id }) => sentIds.has(id)).map(stackOf))
   const names = services.flatMap(service =>
     !sentIds.has(service.id) && stacks.has(stackOf(service)) ? service.name : [],
@@ -104,7 +104,9 @@ const RULES: readonly Rule[] = [
     find: findEmptyPasswords,
     inFile: 'emptyVariables',
     explain: (names, { stackServices }) =>
-      `no value for ${names}${stackServices.some(({ hasEnvFile }) => hasEnvFile) ? ': docker stack deploy does not read .env' : ''}`,
+      stackServices.some(({ hasEnvFile }) => hasEnvFile)
+        ? `no value for ${names}: docker stack deploy does not read .env`
+        : `no value for ${names}`,
   },
   {
     kind: 'no-node',

@@ -15,7 +15,8 @@ import { findOlderVersions } from '../../operations/secrets/secret-versions.ts'
 import { explainMissingSubnet } from '../../simulator/allocator/endpoints.ts'
 import { isLiveTask, type StoredService, type StoredTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
+import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { hasEndedByItself, isEvicted } from '../../swarm/life/outcome.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
@@ -24,6 +25,7 @@ import { readCluster } from '../read-copy.ts'
 import { decideKind, findKindInCopy, hasFailedAs, readSpec } from '../service-kinds.ts'
 import type { CommandRun } from './command-trial.ts'
 import { explainCleanExit } from './existing-problems.ts'
+import { findSuccessor } from './renamed-services.ts'
 
 /** The part of a plan that concerns one service. `before`, `after`: undefined if it does not exist then. */
 export type ServiceEffects = Pick<Plan, 'moves' | 'pendingTasks' | 'shortages' | 'updates' | 'missingObjects'> & {
@@ -52,7 +54,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
   const [unplaced] = [...describe('never-starts', 'pending'), ...findTasksWithoutAddress(effects, context.run)]
   const [failing] = [...describe('missing-object', 'failing'), ...findOngoingFailure(effects, context.run)]
   const causes = [unplaced, failing, ...describe('update-fails')].filter(problem => problem !== undefined)
-  const data = listDataRisks(effects, context.cluster).flatMap(risk => describeRisk(risk, effects, context) ?? [])
+  const data = listDataRisks(effects, context).flatMap(risk => describeRisk(risk, effects, context) ?? [])
   return [
     ...(failing === undefined ? findStartError(effects, context.run) : []),
     ...causes,
@@ -256,13 +258,17 @@ const listInitialTasks = memoize(({ initial }: CommandRun['copy']) =>
 )
 
 /** One line about data is enough: the first of these says most. */
-function listDataRisks({ id, after, moves, risks }: ServiceEffects, cluster: Cluster): readonly Risk[] {
+function listDataRisks({ id, after, moves, risks }: ServiceEffects, { run, cluster }: ProblemContext): readonly Risk[] {
   const entry = cluster.serviceById.get(id)
   const data = entry === undefined ? null : findDataOfService(entry, cluster)
   const left = risks
     .filter(({ kind }) => kind === 'data-left')
     .toSorted((one, other) => Number(other.isCertain === true) - Number(one.isCertain === true))
   if (entry === undefined || data === null) return left
+  const successor = after === undefined ? findSuccessor(entry, run) : null
+  const hasData = ({ node }: ClusterNode): boolean => data.nodes.some(({ nodeId }) => nodeId === node.id)
+  if (successor !== null && findAllowedNodes(successor, cluster.nodes).every(hasData))
+    return explainDroppedMounts(entry, successor.mounts, cluster)
   const mounts = after === undefined ? [] : readSpec(after.spec).mounts
   return [...explainDroppedMounts(entry, mounts, cluster), ...left, ...explainEmptiedNodes(data, moves)]
 }

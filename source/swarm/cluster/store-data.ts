@@ -54,14 +54,14 @@ export function findTaskData(service: Service, { nodes }: Inventory): TaskData |
   if (unmounted.length === 0) return null
   const place = unmounted.some(({ isInVolume }) => isInVolume) ? 'image-volume' : 'container'
   const isSeen = seen !== undefined && !unmounted.every(({ mayBeElsewhere }) => mayBeElsewhere)
-  const owner = findOwner(service, store === null ? declared.flatMap(listStoresAt) : [store])
-  return { folders: unmounted.map(({ path }) => path), place, isSeen, owner }
+  return { folders: unmounted.map(({ path }) => path), place, isSeen, owner: findOwner(service, store) }
 }
 
-/** `stores`: those that the service may run. */
-function findOwner(service: Service, stores: readonly Store[]): DataOwner {
-  if (stores.some(({ isOftenCache }) => isOftenCache)) return stores.length === 1 ? 'cache' : 'other'
-  return stores.some(store => startsServer(readContainer(service).words, store)) ? 'database' : 'other'
+/** An unknown image with the volume of a store is often a tool for backups. */
+function findOwner(service: Service, store: Store | null): DataOwner {
+  if (store === null) return 'other'
+  if (store.isOftenCache) return 'cache'
+  return startsServer(readContainer(service).words, store) && !hasUnreadSetting(service, store) ? 'database' : 'other'
 }
 
 /** A folder with data that no mount has. `mayBeElsewhere`: a configuration file may move the data into a mount. */
@@ -105,7 +105,7 @@ export type MountedData = {
   readonly pathInSource: string
 }
 
-export type StoreData = {
+export type StoreData = Pick<Store, 'folderOption'> & {
   readonly path: string
   /** False if the store may have another folder. */
   readonly isKnown: boolean
@@ -120,22 +120,24 @@ export type StoreData = {
 
 /** Stands for the hostname that Docker gives to a container. */
 const DEFAULT_HOSTNAME = '<container ID>'
+const SERVICE_NAME = /\{\{ *\.Service\.Name *\}\}/g
 
 /** `null` if the service is not a well-known store, or if its spec does not show the folder. */
 export function findStoreData(service: Service, defaultHostname = DEFAULT_HOSTNAME): StoreData | null {
   const store = guessStore(service.image)
   const { variables, words } = readContainer(service)
   if (store === null || storesNothing(words) || hasUnreadSetting(service, store)) return null
-  const setPath =
-    store.findServerFolder?.(variables, service.settings.hostname || defaultHostname) ?? findSetPath(service, [store])
+  const hostname = service.settings.hostname.replaceAll(SERVICE_NAME, service.name) || defaultHostname
+  const setPath = store.findServerFolder?.(variables, hostname) ?? findSetPath(service, [store])
   const path = setPath ?? findDefaultDataPath(store, service.image)
   const mount = findMountOfPath(service, path, guessDataFolder(service.image))
   return {
+    ...(store.folderOption !== undefined && { folderOption: store.folderOption }),
     path,
     isKnown: setPath !== null || hasKnownFolder(store, service.image),
     isPerTask: path.includes(DEFAULT_HOSTNAME) || hasNameOfTask({ source: path }),
     isServer: startsServer(words, store),
-    owner: findOwner(service, [store]),
+    owner: findOwner(service, store),
     mounted: mount && { mount, pathInSource: findPathInSource(mount, path) },
   }
 }
@@ -178,7 +180,7 @@ function guessContainerData(service: Service): TaskData | null {
     findMountOfPath(service, path, null) !== null ||
     hasMountForFolder(service, path) ||
     service.mounts.some(mount => !mount.isReadOnly && isNamed(mount))
-  return isMounted ? null : { folders: [path], place: 'container', isSeen: false, owner: findOwner(service, [store]) }
+  return isMounted ? null : { folders: [path], place: 'container', isSeen: false, owner: findOwner(service, store) }
 }
 
 /** The folder that the service sets for one of these stores. Of several values, the last one counts. */

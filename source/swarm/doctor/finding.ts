@@ -196,9 +196,9 @@ type FindingData =
   /** The task history limit is too low to show a crash loop. */
   | { readonly kind: 'short-history'; readonly limit: number }
   /** The label `swarmtop.keeps-running` is neither `true` nor `false`. */
+  | { readonly kind: 'invalid-label'; readonly value: string }
   /** The subjects are well-known stores that run on one volume or path. */
   | { readonly kind: 'shared-data'; readonly source: string }
-  | { readonly kind: 'invalid-label'; readonly value: string }
   /** `services`: the names of those without a reservation or limit, by the ID of the manager. */
   | { readonly kind: 'unreserved-on-manager'; readonly services: ReadonlyMap<string, readonly string[]> }
   | { readonly kind: 'no-spare-node'; readonly because: 'placement' | 'host-port' | 'max-replicas' }

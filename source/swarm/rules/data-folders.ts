@@ -20,6 +20,8 @@ export type Store = {
    * which name `folder`. That is also the working folder of the image.
    */
   readonly folderWithoutOption?: string
+  /** The option that advice names, to point it at its data. */
+  readonly folderOption?: string
   /** Finds the folder of one server within `folder`. */
   readonly findServerFolder?: (variables: readonly string[], hostname: string) => string
   /** Finds a setting or the target of a file that may move its data, and that these rules can't read. */
@@ -51,6 +53,7 @@ const PROMETHEUS: Store = {
   folder: '/prometheus',
   setting: /--storage\.tsdb\.path[= ]+["']?([^\s"';]+)/g,
   folderWithoutOption: 'data',
+  folderOption: '--storage.tsdb.path',
   unreadSetting: /--agent\b|--enable-feature[= ]\S*\bagent\b|storage\.local\.path|tsdb\.path[= ]\S*\$/,
 }
 
@@ -64,7 +67,7 @@ const RABBITMQ: Store = {
 }
 
 /**
- * The folder has the name of the node. A node name without a host gets the hostname too.
+ * The folder has the name of the node. A node name without a host gets the hostname too. The image allows long hostnames.
  * Source: rabbitmq/rabbitmq-server deps/rabbit_common/src/rabbit_env.erl
  */
 function findRabbitFolder(variables: readonly string[], hostname: string): string {
@@ -96,6 +99,7 @@ const STORES_WITH_VOLUME: readonly Store[] = [
     folder: '/data',
     setting: matchOption('dir'),
     isOftenCache: true,
+    unreadSetting: /--(?:dbfilename|appendfilename|appenddirname|sentinel)\b/,
   },
   { names: ['neo4j'], folder: '/data', setting: matchVariable('NEO4J_(?:server|dbms)_directories_data') },
   { names: ['minio'], servers: ['minio', 'server'], folder: '/data', setting: MINIO_DRIVE },

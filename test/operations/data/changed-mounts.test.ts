@@ -50,7 +50,7 @@ describe('an update that keeps a volume', () => {
       'moves it for PostgreSQL 18',
       at(DATA),
       { ...at(PARENT), Image: 'postgres:18' },
-      "red db can't read its data in db: it is from version 15, so migrate it to 18 first",
+      "red db can't read its data in db: the files are from version 15. Migrate them to 18 first",
     ],
     ['moves PGDATA with it', at(DATA), { ...at('/pg'), Env: ['PGDATA=/pg'] }, ''],
     ['adds a slash to its path', at(DATA), at(`${DATA}/`), ''],

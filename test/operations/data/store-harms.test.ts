@@ -68,7 +68,7 @@ function assertImage(swarm, image, expected) {
 }
 
 const unreadable = (from, to) =>
-  `red db can't read its data in data: it is from version ${from}, so migrate it to ${to} first`
+  `red db can't read its data in data: the files are from version ${from}. Migrate them to ${to} first`
 
 describe('another version of a database', () => {
   for (const [Image, container, next, expected] of [
@@ -95,6 +95,16 @@ describe('another version of a database', () => {
 
   test('is quiet on a new volume', () =>
     assertChange(swarmWith(POSTGRES), withContainer({ Image: 'postgres:17', ...at(DATA, { Source: 'new' }) }), ''))
+
+  test('is quiet if the old volume stays at another path for the migration', () => {
+    const Mounts = [...at(DATA, { Source: 'new' }).Mounts, ...at('/old').Mounts]
+    assertChange(swarmWith(POSTGRES), withContainer({ Image: 'postgres:17', Mounts }), '')
+  })
+
+  test('is quiet for a database that has never run', () => {
+    for (const options of [{ constraints: ['node.labels.db==yes'] }, { replicas: 0 }])
+      assertImage(swarmWith(POSTGRES, options), 'postgres:17', '')
+  })
 
   const crash = (swarm, image) => setImageBehaviour(swarm, image, { exit: { chance: 1, afterMs: [500, 900], code: 1 } })
 
@@ -158,9 +168,9 @@ describe('another version of a database', () => {
 describe('RabbitMQ', () => {
   const BROKER = { Image: 'rabbitmq:4-management', ...at(RABBIT) }
   const force = withTaskSettings({ ForceUpdate: 1 })
-  const EMPTY = 'red db starts empty: its data folder is named after the container'
+  const EMPTY = 'red db will start empty: its data folder is named after the container'
   const hostnameIn = swarm => swarm.tasks('db')[0].Status.ContainerStatus.ContainerID.slice(0, 12)
-  const emptyIn = swarm => `${EMPTY}. To keep the data, set the hostname ${hostnameIn(swarm)}`
+  const emptyIn = swarm => `${EMPTY}. Keep that name with the hostname ${hostnameIn(swarm)}, also in the stack file`
   const moved = (to, from) =>
     `red db starts without its data: it reads ${RABBIT}/mnesia/${to}, but the data in data is then at ${RABBIT}/mnesia/${from}`
 
@@ -200,6 +210,7 @@ describe('RabbitMQ', () => {
     const swarm = swarmWith({ ...BROKER, Hostname: 'mq' })
     assertChange(swarm, withContainer({ Hostname: '' }), moved('rabbit@<container ID>', 'rabbit@mq'))
     assertChange(swarm, withContainer({ Hostname: '', Env: ['RABBITMQ_NODENAME=rabbit@mq'] }), '')
+    assertChange(swarmWith({ ...BROKER, Hostname: '{{.Service.Name}}' }), withContainer({ Hostname: 'db' }), '')
   })
 
   test('loses its data in a drain and a stop, and has none to lose afterwards', () => {
@@ -229,7 +240,8 @@ describe('RabbitMQ', () => {
 
 describe('the arguments of Prometheus', () => {
   const CONFIG = '--config.file=/etc/prometheus/prometheus.yml'
-  const moved = (to, from) => `red db starts without its data: it reads ${to}, but the data in data is then at ${from}`
+  const moved = (to, from) =>
+    `red db starts without its data: it reads ${to}, but the data in data is then at ${from}. Use --storage.tsdb.path=${from}`
   for (const [before, after, expected] of [
     [{}, { Args: [CONFIG] }, moved('/prometheus/data', '/prometheus')],
     [{}, { Command: ['/bin/prometheus', CONFIG] }, moved('/prometheus/data', '/prometheus')],
@@ -254,7 +266,8 @@ describe('a deletion', () => {
   const anonymous = Target => ({ Type: 'volume', Target })
   for (const [container, seen, symbol, result, Labels = {}] of [
     [{ Image: 'postgres:16' }, [DATA], '✗', 'harmful'],
-    [{ Image: 'pgvector/pgvector:pg16' }, [DATA], '✗', 'harmful'],
+    [{ Image: 'shop/postgres-backup:16' }, [DATA], '✗', 'changes'],
+    [{ Image: 'prom/prometheus', Args: ['--agent'] }, ['/prometheus'], '✗', 'changes'],
     [{ Image: 'minio/minio', Args: ['server', '/data'] }, ['/data'], '✗', 'harmful'],
     [{ Image: 'postgres:16', Mounts: [anonymous(DATA)] }, null, '✗', 'harmful'],
     [{ Image: 'postgres:16' }, null, '!', 'changes'],
@@ -279,6 +292,7 @@ describe('a deletion', () => {
 
 describe('two databases', () => {
   const POSTGRES = { Image: 'postgres:17', ...at(DATA) }
+  const REDIS = { Image: 'redis:8', ...at('/data') }
   const on = node => ({ constraints: [`node.hostname==${node}`] })
   const path = Source => at(DATA, { Type: 'bind', Source })
   const shared = (verb, source = 'data') =>
@@ -301,6 +315,8 @@ describe('two databases', () => {
     ['a client', {}, { Args: ['pg_dump', '-U', 'postgres'] }, on('node2'), ''],
     ['a script', {}, { Args: ['sh', '-c', 'tar cf /b.tar . && sleep 1d'] }, on('node2'), ''],
     ['an unknown image', {}, { Image: 'shop/backup:1' }, on('node2'), ''],
+    ['two files of Redis', REDIS, { ...REDIS, Args: ['--dbfilename', 'b.rdb'] }, on('node2'), ''],
+    ['one file of Redis', REDIS, REDIS, on('node2'), shared('writes')],
     ['no replica', {}, {}, { ...on('node2'), replicas: 0 }, ''],
   ])
     test(`with ${what}`, () => {
@@ -344,6 +360,18 @@ describe('two databases', () => {
     assert.match(printPlan(planRequests(swarm, ({ changeService }) => changeService('new', tie))), /^✗ new: writes to/m)
   })
 
+  test('a drain that brings one to the node of the other is harmful', () => {
+    const swarm = swarmWith(POSTGRES, { workers: 1 })
+    swarm.create(specOf('new', POSTGRES))
+    swarm.pass(60_000)
+    const node = swarm.nodes().find(({ ID }) => ID === swarm.tasks('new')[0].NodeID).Description.Hostname
+    assert.equal(ask(swarm, onNode(swarm, 'drain', node)), shared('writes'))
+    assertPlan(
+      planRequests(swarm, ({ changeNode }) => changeNode(node, { Availability: 'drain' })),
+      shared('writes'),
+    )
+  })
+
   for (const [container, result] of [
     [POSTGRES, 'harmful'],
     [{ Image: 'redis:8', ...at('/data') }, 'changes'],
@@ -359,6 +387,30 @@ describe('two databases', () => {
         assert.match(printPlan(plan), /write to the same data/)
         assert.equal(judgePlan(plan), result)
       }
+    })
+})
+
+describe('a rename with --prune', () => {
+  const POSTGRES = { Image: 'postgres:16', ...at(DATA) }
+  for (const [what, container, change, workers, expected] of [
+    ['gets no note on the only node', POSTGRES, {}, 0, /^- db/],
+    ['leaves the volume if the new service may get another node', POSTGRES, {}, 1, /^✗ db: its volume data stays/],
+    [
+      'leaves the volume if the new service has another one',
+      POSTGRES,
+      at(DATA, { Source: 'pg' }),
+      0,
+      /^✗ db: its volume/,
+    ],
+    ['judges the new version', POSTGRES, { Image: 'postgres:17' }, 0, /^✗ new: can't read its data.*Harmful/s],
+    ['judges the new container', { Image: 'rabbitmq:4', ...at(RABBIT) }, {}, 0, /^✗ new: will start empty.*Harmful/s],
+  ])
+    test(what, () => {
+      const plan = planRequests(swarmWith(container, { workers }), ({ call }) => {
+        call('DELETE', '/services/db')
+        call('POST', '/services/create', specOf('new', { ...container, ...change }))
+      })
+      assert.match(printPlan(plan), expected)
     })
 })
 
