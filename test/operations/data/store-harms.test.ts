@@ -310,6 +310,8 @@ describe('two databases', () => {
     ['two volumes', {}, at(DATA, { Source: 'other' }), on('node2'), ''],
     ['two folders of a volume', {}, { Env: [`PGDATA=${DATA}/new`] }, on('node2'), ''],
     ['a volume for each service', ...Array(2).fill(at(DATA, { Source: '{{.Service.Name}}' })), on('node2'), ''],
+    ['a volume for each task', ...Array(2).fill(at(DATA, { Source: '{{.Task.ID}}', ...NFS })), on('node2'), ''],
+    ['anonymous volumes', ...Array(2).fill(at(DATA, { Source: '' })), on('node2'), ''],
     ['a read-only mount', {}, at(DATA, { ReadOnly: true }), on('node2'), ''],
     ['a mount for backups', {}, at('/backups'), on('node2'), ''],
     ['a client', {}, { Args: ['pg_dump', '-U', 'postgres'] }, on('node2'), ''],
@@ -360,11 +362,29 @@ describe('two databases', () => {
     assert.match(printPlan(planRequests(swarm, ({ changeService }) => changeService('new', tie))), /^✗ new: writes to/m)
   })
 
+  test('a third database, and a new pair beside an old one, are new harms', () => {
+    const swarm = swarmWith(POSTGRES)
+    const other = { ...POSTGRES, ...at(DATA, { Source: 'other' }) }
+    swarm.create(specOf('twin', POSTGRES))
+    swarm.create(specOf('third', other))
+    swarm.pass(60_000)
+    const plan = command => printPlan(planRequests(swarm, command))
+    assert.match(
+      plan(({ changeService }) => changeService('third', withContainer(POSTGRES))),
+      /^✗ third: writes to/m,
+    )
+    const moveBoth = ({ changeService }) =>
+      ['db', 'twin'].map(name => changeService(name, withContainer(at(DATA, { Source: 'next' }))))
+    assert.match(plan(moveBoth), /two databases in next/)
+  })
+
   test('a drain that brings one to the node of the other is harmful', () => {
     const swarm = swarmWith(POSTGRES, { workers: 1 })
     swarm.create(specOf('new', POSTGRES))
     swarm.pass(60_000)
     const node = swarm.nodes().find(({ ID }) => ID === swarm.tasks('new')[0].NodeID).Description.Hostname
+    const first = swarm.nodes().find(({ ID }) => ID === swarm.tasks('db')[0].NodeID).Description.Hostname
+    assert.match(ask(swarm, onNode(swarm, 'drain', first)), /^red db writes to the same data as new/)
     assert.equal(ask(swarm, onNode(swarm, 'drain', node)), shared('writes'))
     assertPlan(
       planRequests(swarm, ({ changeNode }) => changeNode(node, { Availability: 'drain' })),
@@ -402,6 +422,7 @@ describe('a rename with --prune', () => {
       0,
       /^✗ db: its volume/,
     ],
+    ['has no successor in another program', POSTGRES, { Image: 'shop/backup:1' }, 0, /^✗ db: its volume/],
     ['judges the new version', POSTGRES, { Image: 'postgres:17' }, 0, /^✗ new: can't read its data.*Harmful/s],
     ['judges the new container', { Image: 'rabbitmq:4', ...at(RABBIT) }, {}, 0, /^✗ new: will start empty.*Harmful/s],
   ])
