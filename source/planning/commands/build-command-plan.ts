@@ -36,7 +36,7 @@ import { findAdvice, listLoweredLimits, type StackService } from './find-advice.
 import { listKnownValues } from './known-values.ts'
 import { listUnknowns } from './list-unknowns.ts'
 import { findNodeProblems } from './node-problems.ts'
-import { explainSuccessor } from './renamed-services.ts'
+import { explainRenamedService } from './renamed-services.ts'
 import { findServiceProblems, type ServiceEffects } from './service-problems.ts'
 import type { Write } from './writes.ts'
 
@@ -171,7 +171,7 @@ function findLaterRisks(writes: readonly Write[], run: CommandRun, cluster: Clus
   return cluster.services.flatMap(entry => {
     const { id } = entry.service
     const after = copy.swarm.services[id]
-    if (after === undefined) return explainSuccessor(entry, run, cluster)
+    if (after === undefined) return explainRenamedService(entry, run, cluster)
     if (!changedServiceIds.has(id)) return explainNewPlacement(entry, entry.service, nodes, cluster)
     const next = readSpec(after.spec)
     return [...explainKeptMounts(entry, next, cluster), ...explainNewPlacement(entry, next, nodes, cluster)]

@@ -14,7 +14,7 @@ import { readStoredService } from '../service-kinds.ts'
 import type { CommandRun } from './command-trial.ts'
 
 /** The only new service that has the same program as a removed one, and writes to one of its mounts. */
-export function findSuccessor({ service }: ClusterService, { copy, before }: CommandRun): Service | null {
+export function findRenamedService({ service }: ClusterService, { copy, before }: CommandRun): Service | null {
   const sources = service.mounts.filter(isWritten).map(({ source }) => source)
   const hasData = ({ mounts }: Service): boolean =>
     mounts.some(mount => isWritten(mount) && sources.includes(mount.source) && !mount.source.includes('.Service.'))
@@ -26,8 +26,8 @@ export function findSuccessor({ service }: ClusterService, { copy, before }: Com
 }
 
 /** Judges the successor of a removed service as its new version. */
-export function explainSuccessor(entry: ClusterService, run: CommandRun, cluster: Cluster): readonly Risk[] {
-  const next = findSuccessor(entry, run)
+export function explainRenamedService(entry: ClusterService, run: CommandRun, cluster: Cluster): readonly Risk[] {
+  const next = findRenamedService(entry, run)
   if (next === null) return []
   const data = findStoreData(next)?.isPerTask ? findDataOfService(entry, cluster) : null
   return [

@@ -25,7 +25,7 @@ import { readCluster } from '../read-copy.ts'
 import { decideKind, findKindInCopy, hasFailedAs, readSpec } from '../service-kinds.ts'
 import type { CommandRun } from './command-trial.ts'
 import { explainCleanExit } from './existing-problems.ts'
-import { findSuccessor } from './renamed-services.ts'
+import { findRenamedService } from './renamed-services.ts'
 
 /** The part of a plan that concerns one service. `before`, `after`: undefined if it does not exist then. */
 export type ServiceEffects = Pick<Plan, 'moves' | 'pendingTasks' | 'shortages' | 'updates' | 'missingObjects'> & {
@@ -265,7 +265,7 @@ function listDataRisks({ id, after, moves, risks }: ServiceEffects, { run, clust
     .filter(({ kind }) => kind === 'data-left')
     .toSorted((one, other) => Number(other.isCertain === true) - Number(one.isCertain === true))
   if (entry === undefined || data === null) return left
-  const successor = after === undefined ? findSuccessor(entry, run) : null
+  const successor = after === undefined ? findRenamedService(entry, run) : null
   const hasData = ({ node }: ClusterNode): boolean => data.nodes.some(({ nodeId }) => nodeId === node.id)
   if (successor !== null && findAllowedNodes(successor, cluster.nodes).every(hasData))
     return explainDroppedMounts(entry, successor.mounts, cluster)
