@@ -204,9 +204,11 @@ describe('the node with nine databases', () => {
     const program = await startDashboard(t, 'real-stacks', SMALL)
     await program.enter(':drain prod-db-fsn1-01')
     assert.match(questionLines(program.state())[1], /^✗ 9 services stay down: /)
+    assert.match(questionLines(program.state()).join(' '), /✗ shop_rabbitmq will start empty/)
     await program.press('?')
+    await program.press('down')
     const details = questionLines(program.state()).join(' ')
-    assert.equal(/9 services stay down.*: down afterwards/.exec(details)[0].match(/\.1\b/g).length, 9)
+    assert.equal(/TASK +EFFECT.*: down afterwards/.exec(details)[0].match(/\.1\b/g).length, 9)
   })
 
   test('is not called ready for a maintenance', async t => {

@@ -175,7 +175,7 @@ describe('on the simulator', () => {
     const { service } = state().swarm.reading.cluster.services.find(({ service }) => service.image.startsWith('redis'))
     await enter(`:force-update ${service.name}`)
     await press('ctrl+n')
-    assert.match(screen(), /✗ \S+ loses its data at \/data/)
+    assert.match(screen(), /▲ \S+ loses its data at \/data/)
   })
 
   test('shared-paths count in questions, what-ifs and events', async t => {
