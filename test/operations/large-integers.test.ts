@@ -14,7 +14,7 @@ import { forceUpdate, formatMoves, readingOf, rehearseOn } from '../helpers/plan
 import { atEnd } from '../helpers/process/at-end.ts'
 import { frameOf } from '../helpers/rendering/frame.tsx'
 import { startFakeEngine } from '../helpers/servers/fake-engine.ts'
-import moving from '../stored/5b5a130e/maintenance-moving.json' with { type: 'json' }
+import stored from '../stored/maintenance-notes-v1/held.json' with { type: 'json' }
 
 /** As Ansible writes it. A number would make it 17667615201234568, which is also the next value. */
 const COUNTER = 17667615201234567n
@@ -77,9 +77,9 @@ test('recordings and maintenance notes are exact', () => {
   const { line } = parseLine(JSON.stringify(fullLine(runToEnd(toRecordedState(state)))))
   assert.ok(Object.values(line.state.specs).some(({ ForceUpdate }) => ForceUpdate === COUNTER))
 
-  const [node] = moving.maintenance.nodes
+  const [node] = stored.maintenance.nodes
   const nodes = [{ ...node, renewing: { ...node.renewing, forceUpdate: COUNTER } }]
-  const note = parseMaintenanceFile(formatMaintenanceFile({ ...moving.maintenance, nodes }, moving.session))
+  const note = parseMaintenanceFile(formatMaintenanceFile({ ...stored.maintenance, nodes }, stored.session))
   assert.equal(note.maintenance.nodes[0].renewing.forceUpdate, COUNTER)
 })
 

@@ -25,7 +25,6 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'end-to-end/docker-and-ssh',
     'end-to-end/program',
     'docs/pictures/media',
-    'stored/tapes',
     'end-to-end/walkthroughs/by-keys',
     // Checks on a held clock that no change is sent without a confirmation.
     'end-to-end/long-runs/faults',

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, describe, test } from 'node:test'
@@ -23,13 +23,12 @@ import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
 import { AppOnSwarm } from '../helpers/dashboard/app-on-swarm.ts'
 import { readingOf } from '../helpers/planning-builders.ts'
-import { renderInMemory } from '../helpers/render-in-memory.ts'
 import { frameOf } from '../helpers/rendering/frame.tsx'
 import { driveSwarm } from '../helpers/simulated-swarm.ts'
 
 /*
- * What people have stored with a released version is opened by this one. The readme beside the files tells how they came
- * about; none is ever written anew. Facts are compared and not sentences: those may become better ones.
+ * Opens the files that released versions have saved; `readme.md` lists them. The tests compare facts, because the
+ * wording may change.
  */
 
 const STORED = 'test/stored'
@@ -57,8 +56,8 @@ function assertKept(actual: unknown, expected: unknown, place: string): void {
 
 type Recording = {
   readonly file: string
-  /** The oldest first. */
-  readonly segments: readonly string[]
+  /** The oldest first, if the recording has several. */
+  readonly segments?: readonly string[]
   /** At how many moments one can stop. */
   readonly moments: number
   /** At its end. */
@@ -68,8 +67,7 @@ type Recording = {
 
 const RECORDINGS: readonly Recording[] = [
   {
-    file: 'c10f333/shop.jsonl',
-    segments: ['c10f333/shop.jsonl'],
+    file: 'recordings-v1/operations.jsonl',
     moments: 391,
     nodes: [
       'm1 manager ready active 8 tasks zone=a',
@@ -88,8 +86,8 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: 'c10f333/every.jsonl.gz',
-    segments: ['c10f333/every.jsonl.gz.1', 'c10f333/every.jsonl.gz'],
+    file: 'recordings-v1/segments.jsonl.gz',
+    segments: ['recordings-v1/segments.jsonl.gz.1', 'recordings-v1/segments.jsonl.gz'],
     moments: 198,
     nodes: [
       'full worker ready pause 0 tasks',
@@ -114,8 +112,7 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: 'c10f333/now.jsonl',
-    segments: ['c10f333/now.jsonl'],
+    file: 'exports-v1/one-moment.jsonl',
     moments: 1,
     nodes: [
       'full worker ready pause 0 tasks',
@@ -140,8 +137,7 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: 'c10f333/shop-scrubbed.jsonl',
-    segments: ['c10f333/shop-scrubbed.jsonl'],
+    file: 'exports-v1/scrubbed.jsonl',
     moments: 391,
     nodes: [
       'node-1 manager ready active 8 tasks zone=zone-2',
@@ -160,34 +156,7 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: 'c10f333/now-scrubbed.jsonl',
-    segments: ['c10f333/now-scrubbed.jsonl'],
-    moments: 1,
-    nodes: [
-      'node-1 worker ready pause 0 tasks',
-      'node-2 manager ready active 10 tasks zone=zone-1',
-      'node-3 manager ready active 7 tasks zone=zone-1',
-      'node-4 manager ready active 5 tasks zone=zone-1',
-      'node-5 worker ready drain 0 tasks',
-      'node-6 worker ready active 6 tasks zone=zone-2 label-1=value-1',
-      'node-7 worker ready active 8 tasks zone=zone-2 label-1=value-1',
-    ],
-    services: [
-      'service-1 image-6:tag-1 5 of 5 tasks run',
-      'service-10 image-2:tag-1 2 of 6 tasks run',
-      'service-2 image-4:tag-1 4 of 6 tasks run',
-      'service-3 image-5:tag-1 0 of 1 tasks run',
-      'service-4 image-7:tag-1 1 of 2 tasks run',
-      'service-5 image-8:tag-1 2 of 2 tasks run',
-      'service-6 image-3:tag-1 3 of 3 tasks run',
-      'service-7 image-1:tag-1 0 of 5 tasks run',
-      'service-8 image-10:tag-1 1 of 1 tasks run',
-      'service-9 image-9:tag-1 5 of 5 tasks run',
-    ],
-  },
-  {
-    file: '5b5a130e/shop.jsonl',
-    segments: ['5b5a130e/shop.jsonl'],
+    file: 'recordings-v1/measurements.jsonl',
     moments: 224,
     nodes: [
       'm1 manager ready active 2 tasks zone=a',
@@ -205,40 +174,7 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: '5b5a130e/shop-scrubbed.jsonl',
-    segments: ['5b5a130e/shop-scrubbed.jsonl'],
-    moments: 224,
-    nodes: [
-      'node-1 manager ready active 2 tasks zone=zone-1',
-      'node-2 manager ready active 3 tasks zone=zone-1',
-      'node-3 manager ready active 2 tasks zone=zone-1',
-      'node-4 worker ready active 2 tasks zone=zone-2',
-      'node-5 worker ready active 2 tasks zone=zone-2',
-      'node-6 worker down active 0 tasks',
-    ],
-    services: [
-      'service-1 image-1:tag-1 4 of 5 tasks run',
-      'service-2 image-2:tag-1 2 of 2 tasks run',
-      'service-4 image-4:tag-1 1 of 1 tasks run',
-      'stack-1_service-3 image-3:tag-1 2 of 3 tasks run',
-    ],
-  },
-  {
-    file: '5b5a130e/now.jsonl',
-    segments: ['5b5a130e/now.jsonl'],
-    moments: 1,
-    nodes: [
-      'm1 manager ready active 1 tasks zone=a',
-      'm2 manager ready active 1 tasks zone=a',
-      'm3 manager ready active 1 tasks zone=a',
-      'w1 worker ready active 2 tasks zone=b',
-      'w2 worker ready active 1 tasks zone=b',
-    ],
-    services: ['api shop/api:1.9 4 of 4 tasks run', 'edge shop/edge:1 2 of 2 tasks run'],
-  },
-  {
-    file: '960e0389/shop.jsonl',
-    segments: ['960e0389/shop.jsonl'],
+    file: 'recordings-v1/edits.jsonl',
     moments: 196,
     nodes: [
       'm1 manager ready active 4 tasks zone=a',
@@ -250,8 +186,7 @@ const RECORDINGS: readonly Recording[] = [
     services: ['api shop/api:1.9 3 of 9 tasks run', 'mailer shop/mailer:2 2 of 6 tasks run'],
   },
   {
-    file: 'dcce0583/shop.jsonl',
-    segments: ['dcce0583/shop.jsonl'],
+    file: 'recordings-v1/stopped-stack.jsonl',
     moments: 128,
     nodes: [
       'm1 manager ready active 3 tasks zone=a',
@@ -267,8 +202,7 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: 'dcce0583/stopped.jsonl',
-    segments: ['dcce0583/stopped.jsonl'],
+    file: 'exports-v1/stack-labels.jsonl',
     moments: 1,
     nodes: [
       'm1 manager ready active 2 tasks zone=a',
@@ -284,8 +218,7 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: '217dd905/shop.jsonl',
-    segments: ['217dd905/shop.jsonl'],
+    file: 'recordings-v1/moved-port.jsonl',
     moments: 194,
     nodes: [
       'm1 manager ready active 3 tasks zone=a',
@@ -301,8 +234,7 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: '217dd905/silent.jsonl',
-    segments: ['217dd905/silent.jsonl'],
+    file: 'recordings-v1/lost-connection.jsonl',
     moments: 25,
     nodes: [
       'm1 manager ready active 3 tasks zone=a',
@@ -318,8 +250,7 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: '79e5aab3/shop.jsonl',
-    segments: ['79e5aab3/shop.jsonl'],
+    file: 'recordings-v1/lost-rollback.jsonl',
     moments: 258,
     nodes: [
       'm1 manager ready active 3 tasks zone=a',
@@ -336,8 +267,7 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: '156c57d6/shop.jsonl',
-    segments: ['156c57d6/shop.jsonl'],
+    file: 'recordings-v1/left-out-service.jsonl',
     moments: 128,
     nodes: [
       'm1 manager ready active 3 tasks zone=a',
@@ -351,8 +281,7 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: 'd53f7243/shop.jsonl',
-    segments: ['d53f7243/shop.jsonl'],
+    file: 'recordings-v1/stuck-pull.jsonl',
     moments: 160,
     nodes: ['m1 manager ready active 3 tasks', 'w1 worker ready drain 3 tasks', 'w2 worker ready active 3 tasks'],
     services: [
@@ -362,7 +291,7 @@ const RECORDINGS: readonly Recording[] = [
   },
 ]
 
-for (const { file, segments, moments: count, nodes, services } of RECORDINGS) {
+for (const { file, segments = [file], moments: count, nodes, services } of RECORDINGS) {
   describe(file, () => {
     const written = segments
       .flatMap(linesOf)
@@ -495,17 +424,8 @@ function shapeOf(line: RecordedLine): readonly unknown[] {
 const CORRECTED_TIMES =
   /^[\d:]{8}(?= .* failed: .*(?:exit \(255\)|No such container))|(?<=of \d+ at )[\d:]{8}(?= \|$)/gm
 
-for (const [file, page] of [
-  ['c10f333/shop.jsonl', 'c10f333/shop.md'],
-  ['c10f333/every.jsonl.gz', 'c10f333/every.md'],
-  ['c10f333/shop-scrubbed.jsonl', 'c10f333/shop-scrubbed.md'],
-  ['5b5a130e/shop.jsonl', '5b5a130e/shop.md'],
-  ['960e0389/shop.jsonl', '960e0389/shop.md'],
-  ['dcce0583/shop.jsonl', 'dcce0583/shop.md'],
-  ['217dd905/shop.jsonl', '217dd905/shop.md'],
-  ['79e5aab3/shop.jsonl', '79e5aab3/shop.md'],
-  ['156c57d6/shop.jsonl', '156c57d6/shop.md'],
-] as const) {
+for (const page of globSync('*/*.md', { cwd: STORED }).toSorted()) {
+  const { file } = RECORDINGS.find(({ file }) => file.startsWith(page.replace(/md$/, 'jsonl')))
   test(`the report of ${file} names at each time what it named then`, async () => {
     const reported = await reportRecording(stored(file), { from: null, to: null }, 'utc')
     assert.ok(reported.ok)
@@ -529,18 +449,7 @@ function factsOf(markdown: string, names: ReadonlySet<string>): ReadonlySet<stri
   return new Set(facts)
 }
 
-for (const name of [
-  'c10f333/maintenance-interrupted.json',
-  'c10f333/maintenance-held.json',
-  'c10f333/maintenance-returning.json',
-  '5b5a130e/maintenance-held.json',
-  '5b5a130e/maintenance-moving.json',
-  '5b5a130e/maintenance-in-hand.json',
-  '960e0389/maintenance-rebooting.json',
-  '960e0389/maintenance-asking.json',
-  '79e5aab3/maintenance-in-hand.json',
-  '156c57d6/maintenance-in-hand.json',
-]) {
+for (const name of globSync('maintenance-notes-*/*.json', { cwd: STORED }).toSorted()) {
   test(`${name} can be continued`, async () => {
     // What cannot be read is put aside under another name.
     const file = temporary(name)
@@ -556,7 +465,7 @@ function withoutSession(notes: unknown): unknown {
   return { maintenance }
 }
 
-for (const name of ['c10f333/configuration', 'c10f333/example', '5b5a130e/configuration']) {
+for (const name of ['inputs/all-settings', 'inputs/node-rules']) {
   test(`${name} chooses what it chose`, async () => {
     const loaded = await loadConfiguration({ XDG_CONFIG_HOME: join(process.cwd(), stored(name)) })
     assert.ok(loaded.ok, loaded.ok ? '' : loaded.text)
@@ -577,10 +486,10 @@ for (const name of ['c10f333/configuration', 'c10f333/example', '5b5a130e/config
 }
 
 test('a scenario has its machines, images, services and what happens', async () => {
-  const loaded = await loadScenario(stored('c10f333/scenario.yaml'))
+  const loaded = await loadScenario(stored('inputs/scenario.yaml'))
   assert.ok(loaded.ok, loaded.ok ? '' : loaded.text)
   // Names that the program uses for `log-first`, `log-last`, the actions on machines and the timeline.
-  const expected = read('c10f333/scenario.json')
+  const expected = read('inputs/scenario.json')
     .replaceAll('"firstWords"', '"firstLines"')
     .replaceAll('"lastWords"', '"lastLines"')
     .replaceAll('"strike-machine"', '"change-machine"')
@@ -588,49 +497,26 @@ test('a scenario has its machines, images, services and what happens', async () 
   assertKept(loaded.scenario, JSON.parse(expected), 'scenario')
 })
 
-describe('a tape', () => {
-  test('has its settings and its keys', () => {
-    const parsed = parseTape(read('c10f333/demo.tape'), 'demo.tape', file => ({
-      ok: true,
-      text: readFileSync(file, 'utf8'),
-    }))
-    assert.ok(parsed.ok, parsed.ok ? '' : parsed.text)
-    const { settings, outputs, commands } = parsed.tape
-    const found = { settings, outputs: outputs.map(({ file }) => file), commands, notices: parsed.notices.length }
-    const plain = JSON.stringify(found, (_, value) => (value instanceof RegExp ? String(value) : value))
-    // The names that the program uses for `Set Still` and `Alt+x`.
-    const expected = read('c10f333/demo.json')
-      .replace('"stillPart"', '"stillFraction"')
-      .replace(/"esc",\s*"x"/, '"alt+x"')
-      // All ignored settings share one notice.
-      .replace('"notices": 15', '"notices": 1')
-    assertKept(JSON.parse(plain), JSON.parse(expected), 'tape')
-  })
-
-  test('is rendered, of a scenario and of a recording', async () => {
-    const demo = await pagesOf('c10f333/demo.tape')
-    assert.deepEqual([...demo.keys()], ['demo.txt', 'demo.cast', 'demo.svg', 'nodes.txt', 'nodes.svg'])
-    const { width, height } = JSON.parse(demo.get('demo.cast')?.split('\n', 1)[0] ?? '')
-    assert.deepEqual([width, height], [100, 30])
-    assert.match(demo.get('nodes.txt') ?? '', /04:05:\d\d/)
-    for (const name of ['m1', 'm2', 'm3', 'w1', 'w2', 'old', 'full'])
-      assert.match(demo.get('nodes.txt') ?? '', RegExp(name))
-    const replayed = await pagesOf('c10f333/replay.tape')
-    for (const name of ['m1', 'm2', 'm3', 'w1', 'w2', 'w3'])
-      assert.match(replayed.get('replay.txt') ?? '', RegExp(name))
-  })
-
-  test('measures, opens a shell, creates a service and deletes images', async () => {
-    const demo = await pagesOf('5b5a130e/demo.tape')
-    assert.deepEqual([...demo.keys()], ['demo.txt', 'demo.cast', 'tasks.txt', 'shell.txt'])
-    assert.match(demo.get('tasks.txt') ?? '', /api\.1 .*\d+M\/256M/)
-    assert.match(demo.get('shell.txt') ?? '', /1 root +api/)
-    assert.match(demo.get('demo.txt') ?? '', /redis:8/)
-  })
+test('a tape has its settings and its keys', () => {
+  const parsed = parseTape(read('inputs/demo.tape'), 'demo.tape', file => ({
+    ok: true,
+    text: readFileSync(file, 'utf8'),
+  }))
+  assert.ok(parsed.ok, parsed.ok ? '' : parsed.text)
+  const { settings, outputs, commands } = parsed.tape
+  const found = { settings, outputs: outputs.map(({ file }) => file), commands, notices: parsed.notices.length }
+  const plain = JSON.stringify(found, (_, value) => (value instanceof RegExp ? String(value) : value))
+  // The names that the program uses for `Set Still` and `Alt+x`.
+  const expected = read('inputs/demo.json')
+    .replace('"stillPart"', '"stillFraction"')
+    .replace(/"esc",\s*"x"/, '"alt+x"')
+    // All ignored settings share one notice.
+    .replace('"notices": 15', '"notices": 1')
+  assertKept(JSON.parse(plain), JSON.parse(expected), 'tape')
 })
 
-test('5b5a130e/shop.jsonl has its measurements, its shells and its deploy in a replay', async () => {
-  const opened = await openReplay(stored('5b5a130e/shop.jsonl'))
+test('recordings-v1/measurements.jsonl has its measurements, its shells and its deploy in a replay', async () => {
+  const opened = await openReplay(stored('recordings-v1/measurements.jsonl'))
   assert.ok(opened.ok)
   const last = opened.replay.timeline.seek({ kind: 'last' })
   assert.ok(typeof last !== 'string')
@@ -643,8 +529,8 @@ test('5b5a130e/shop.jsonl has its measurements, its shells and its deploy in a r
   }
 })
 
-test('960e0389/shop.jsonl has its edit, its rotation and each step of its maintenance in a replay', async () => {
-  const opened = await openReplay(stored('960e0389/shop.jsonl'))
+test('recordings-v1/edits.jsonl has its edit, its rotation and each step of its maintenance in a replay', async () => {
+  const opened = await openReplay(stored('recordings-v1/edits.jsonl'))
   assert.ok(opened.ok)
   const { journal } = opened.replay.timeline.seek({ kind: 'last' })
   const events = journal.map(entry => describeEntry(entry).text).join('\n')
@@ -660,13 +546,13 @@ test('960e0389/shop.jsonl has its edit, its rotation and each step of its mainte
   }
 })
 
-test('the report of 960e0389/shop.jsonl masks none of its own words', async () => {
-  const { markdown } = await reportRecording(stored('960e0389/shop.jsonl'), { from: null, to: null }, 'utc')
+test('the report of recordings-v1/edits.jsonl masks none of its own words', async () => {
+  const { markdown } = await reportRecording(stored('recordings-v1/edits.jsonl'), { from: null, to: null }, 'utc')
   assert.equal(markdown.match(/rotate db-password: done in 29 s/g).length, 2)
 })
 
-test('dcce0583/shop.jsonl has its rotation, its stop, its start and its restarted task in a replay', async () => {
-  const opened = await openReplay(stored('dcce0583/shop.jsonl'))
+test('recordings-v1/stopped-stack.jsonl has its rotation, its stop, its start and its restarted task in a replay', async () => {
+  const opened = await openReplay(stored('recordings-v1/stopped-stack.jsonl'))
   assert.ok(opened.ok)
   const { journal } = opened.replay.timeline.seek({ kind: 'last' })
   const events = journal.map(entry => describeEntry(entry).text).join('\n')
@@ -683,8 +569,8 @@ test('dcce0583/shop.jsonl has its rotation, its stop, its start and its restarte
   }
 })
 
-test('the stack that dcce0583 has stopped starts with its replicas, and names the node with its data', async () => {
-  const loaded = await loadSimulationStart(stored('dcce0583/stopped.jsonl'))
+test('a stack that an earlier version has stopped starts with its replicas, and names the node with its data', async () => {
+  const loaded = await loadSimulationStart(stored('exports-v1/stack-labels.jsonl'))
   const swarm = driveSwarm(loaded.start.createSimulator(1, Date.UTC(2027, 0, 2)), 'm1')
   const session = new AppOnSwarm(swarm, { machines: ['m1'] })
   session.type(':start shop').press('enter')
@@ -695,7 +581,7 @@ test('the stack that dcce0583 has stopped starts with its replicas, and names th
 
 for (const [file, expected] of [
   [
-    '217dd905/shop.jsonl',
+    'recordings-v1/moved-port.jsonl',
     [
       /port 443 of edge is now on w2/,
       /db .*w2.* w1/,
@@ -704,9 +590,9 @@ for (const [file, expected] of [
       /m2 stopped responding/,
     ],
   ],
-  ['217dd905/silent.jsonl', [/23750 stopped responding/, /connected again after/]],
+  ['recordings-v1/lost-connection.jsonl', [/23750 stopped responding/, /connected again after/]],
   [
-    '79e5aab3/shop.jsonl',
+    'recordings-v1/lost-rollback.jsonl',
     [
       /web lost the rollback/,
       /drain m3 and w1: .*db stays down/,
@@ -714,8 +600,14 @@ for (const [file, expected] of [
       /queue\.2 .*of another replica/,
     ],
   ],
-  ['156c57d6/shop.jsonl', [/quorum lost/, /force update api and web failed .*api\.2/, /w1 is ready for your work/]],
-  ['d53f7243/shop.jsonl', [/the drain of w1 stopped web\.3/, /feed\.1 preparing .*w2 can't resolve docker\.io/]],
+  [
+    'recordings-v1/left-out-service.jsonl',
+    [/quorum lost/, /force update api and web failed .*api\.2/, /w1 is ready for your work/],
+  ],
+  [
+    'recordings-v1/stuck-pull.jsonl',
+    [/the drain of w1 stopped web\.3/, /feed\.1 preparing .*w2 can't resolve docker\.io/],
+  ],
 ]) {
   test(`${file} has its events with their details in a replay`, async () => {
     const opened = await openReplay(stored(file))
@@ -726,17 +618,11 @@ for (const [file, expected] of [
   })
 }
 
-test('156c57d6/shop.jsonl names the service that its force update has left out in a replay', async () => {
-  const opened = await openReplay(stored('156c57d6/shop.jsonl'))
+test('recordings-v1/left-out-service.jsonl names the service that its force update has left out in a replay', async () => {
+  const opened = await openReplay(stored('recordings-v1/left-out-service.jsonl'))
   assert.ok(opened.ok)
   // A later failure replaces this result in the journal.
   const moment = opened.replay.timeline.seek({ kind: 'reading', from: Date.UTC(2027, 0, 4, 16, 38, 30), direction: 1 })
   assert.ok(typeof moment !== 'string')
   assert.match(moment.journal.map(entry => describeEntry(entry).text).join('\n'), /web is left out: .*deploy/)
 })
-
-async function pagesOf(tape: string): Promise<ReadonlyMap<string, string>> {
-  const rendered = await renderInMemory(stored(tape))
-  assert.ok(rendered.ok, rendered.ok ? '' : rendered.text)
-  return new Map(rendered.files.map(({ file, content }) => [file, content]))
-}

@@ -27,15 +27,13 @@ export function formatMaintenanceFile(maintenance: Maintenance, session: Mainten
     held: held && { ...held, cause: undefined, risks: undefined },
     work: work && maskWork(work),
   }
-  const version = work === undefined ? VERSION : VERSION_WITH_WORK
-  return `${JSON.stringify({ version, session, maintenance: stored }, maskText, 2)}\n`
+  return `${JSON.stringify({ version: VERSION, session, maintenance: stored }, maskText, 2)}\n`
 }
 
 const maskText = (_: string, value: unknown): unknown => (typeof value === 'string' ? maskTextStrictly(value) : value)
 
-const VERSION = 1
-/** A swarmtop that reads only version 1 would continue without the commands. */
-const VERSION_WITH_WORK = 2
+/** Version 2 adds `work`. A note of version 1 is read in the same way. */
+const VERSION = 2
 
 type ReadResult =
   | { readonly ok: true; readonly maintenance: Maintenance; readonly session: MaintenanceSession }
@@ -46,10 +44,10 @@ type ReadResult =
 export function parseMaintenanceFile(content: string): ReadResult {
   const value = parseJsonOrNull(content)
   if (!isJsonObject(value)) return { ok: false, reason: 'it is not a JSON object' }
-  if (value.version !== VERSION && value.version !== VERSION_WITH_WORK) {
+  if (value.version !== 1 && value.version !== VERSION) {
     return {
       ok: false,
-      reason: `it has version ${String(value.version)}, and this swarmtop reads up to version ${VERSION_WITH_WORK}`,
+      reason: `it has version ${String(value.version)}, and this swarmtop reads up to version ${VERSION}`,
     }
   }
   const invalidField = findInvalidField(value, FILE, '')

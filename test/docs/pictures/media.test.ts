@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { dockerClis } from '../../helpers/docker-cli/docker-clis.ts'
-import { readText } from '../../helpers/project-files.ts'
-import { IS_WHOLE_SWEEP } from '../../helpers/sweeps.ts'
 import { INCIDENT, recordIncident } from './incident.ts'
 import { OVERVIEW_PICTURE, renderOverviewPicture } from './overview-picture.ts'
 import { DEMOS, renderMedia, TAPES } from './tapes.ts'
@@ -15,12 +13,6 @@ const findMaxBytes = (file: string) => (file.endsWith('.gif') ? 600 : 300) * 102
 const lacksDocker = (tape: string) =>
   readFileSync(join(DEMOS, tape), 'utf8').includes(':deploy') && dockerClis().length === 0
 
-const STORED_TAPES = new Set(globSync('test/stored/**/*.tape').map(file => basename(file)))
-
-/** A tape that is not in the readme waits for the whole sweep, if `stored/tapes.test.ts` runs an earlier version of it. */
-const isSwept = (tape: string) =>
-  IS_WHOLE_SWEEP || !STORED_TAPES.has(tape) || readText('readme.md').includes(`demos/${basename(tape, 'tape')}`)
-
 describe('media', () => {
   const written = new Set([OVERVIEW_PICTURE])
 
@@ -29,7 +21,7 @@ describe('media', () => {
     assert.ok(readFileSync(join(DEMOS, INCIDENT), 'utf8') === recorded, `${INCIDENT} is stale: npm run media renews it`)
   })
 
-  for (const tape of TAPES.filter(isSwept)) {
+  for (const tape of TAPES) {
     const skip = lacksDocker(tape) && 'there is no docker CLI here'
     test(`${tape} is rendered to what is there`, { skip }, async () => {
       for (const { file, bytes } of await renderMedia(tape)) {
@@ -45,7 +37,7 @@ describe('media', () => {
     assert.ok(isCurrent, `${OVERVIEW_PICTURE} is stale: npm run media renews it`)
   })
 
-  test('npm run media writes every picture', { skip: !IS_WHOLE_SWEEP || TAPES.some(lacksDocker) }, () => {
+  test('npm run media writes every picture', { skip: TAPES.some(lacksDocker) }, () => {
     assert.deepEqual(globSync('*.{gif,png,svg,cast,txt}', { cwd: DEMOS }).toSorted(), [...written].toSorted())
   })
 })

@@ -44,7 +44,7 @@ describe('the file of a maintenance', () => {
     ['with a list', '[]', /^it is not a JSON object$/],
     [
       'of a later version',
-      content.replace('"version": 1', '"version": 3'),
+      content.replace('"version": 2', '"version": 3'),
       /^it has version 3, and this swarmtop reads up to version 2$/,
     ],
     ['without a version', '{}', /^it has version undefined/],
