@@ -20,9 +20,8 @@ export function openControl(path: string, open: OpenConnection = connect): Simul
       const url = `/machines/${encodeURIComponent(machine)}/${action}`
       const answer = await makeCall({ path, open, method: 'POST', url, body: {}, signal })
       if (!answer.ok) return answer
-      // An older simulation lists no machines.
       const changed = isJsonObject(answer.value) && answer.value.changed
-      return { ok: true, value: Array.isArray(changed) ? asTexts(changed) : [machine] }
+      return Array.isArray(changed) ? { ok: true, value: asTexts(changed) } : reportWrongSocket(path)
     },
     tryPorts: async (targets, signal) => {
       const answer = await makeCall({ path, open, method: 'POST', url: '/ports', body: targets, signal })

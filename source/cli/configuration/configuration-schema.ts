@@ -3,15 +3,7 @@ import { parseBoolean } from '../../basics/amounts.ts'
 import { parseDuration } from '../../basics/durations.ts'
 import { HOUR_MS } from '../../basics/time-units.ts'
 import { OFF } from '../../engine/nodes/node-rules.ts'
-import {
-  booleanText,
-  enumOf,
-  mapByName,
-  mapWithKeys,
-  nonEmptyListOf,
-  nonEmptyText,
-  textSchema,
-} from '../../files/yaml-values.ts'
+import { booleanText, enumOf, mapByName, mapWithKeys, nonEmptyText, textSchema } from '../../files/yaml-values.ts'
 import { parseWorkLimitMs, WORK_LIMIT_HINT } from '../../operations/maintenance/node-work.ts'
 import { THEME_NAMES } from '../../text/theme/themes.ts'
 import { DASHBOARD_NAMES } from './dashboard-names.ts'
@@ -37,11 +29,7 @@ const listOf = <Item extends z.ZodType>(item: Item) =>
 /** An empty list removes all keys of the action. */
 const keys = listOf(key)
 
-/** Also accepts `hostname, status` without brackets. */
-const columnNames = z.preprocess(
-  value => (typeof value === 'string' ? value.split(/,\s*/) : value),
-  nonEmptyListOf(nonEmptyText.transform(name => name.toLowerCase())),
-)
+const columnNames = z.array(nonEmptyText.transform(name => name.toLowerCase())).min(1)
 
 /** A single URL applies to all nodes. */
 const nodeUrls = z.preprocess(

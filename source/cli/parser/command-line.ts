@@ -178,15 +178,8 @@ function readManual(flags: Flags, operands: readonly string[], environment: Node
 /** Pages link to each other by their file names, so `plan.md` counts too. */
 function findManualPage(name: string): ManualPage | undefined {
   const word = name.toLowerCase().replace(/\.md(?:#.*)?$/, '')
-  return MANUAL_PAGE_NAMES.find(page => page === word) ?? PAGE_BY_TITLE_WORD.get(word)
+  return MANUAL_PAGE_NAMES.find(page => page === word)
 }
-
-const PAGE_BY_TITLE_WORD: ReadonlyMap<string, ManualPage> = new Map([
-  ['connect', 'install'],
-  ['configuration', 'keys'],
-  ['recordings', 'recording'],
-  ['demos', 'recording'],
-])
 
 function explainUnknown(word: string, candidates: readonly string[]): string {
   return `There is no command "${word}": ${suggestCommand(word, candidates)}`

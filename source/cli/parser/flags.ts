@@ -301,6 +301,12 @@ export function spellFlag(name: string): string {
   return name.length === 1 ? `-${name}` : `--${name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
 }
 
+/** `--no-color` for a flag that is on by default. */
+export function documentedFlag(name: FlagName): string {
+  const { isOnByDefault }: FlagRow = FLAGS[name]
+  return isOnByDefault ? `--no-${name}` : spellFlag(name)
+}
+
 /** `status and export`, `the dashboard` */
 export function formatCommands(commands: readonly FlagCommand[]): string {
   const names = commands.map(command => (command === 'dashboard' ? 'the dashboard' : command))

@@ -1,7 +1,15 @@
 import meow from 'meow'
 import { findClosestWord } from '../../basics/text.ts'
 import { isCommand } from './commands.ts'
-import { FLAGS, type FlagCommand, type FlagName, type FlagRow, formatCommands, spellFlag } from './flags.ts'
+import {
+  documentedFlag,
+  FLAGS,
+  type FlagCommand,
+  type FlagName,
+  type FlagRow,
+  formatCommands,
+  spellFlag,
+} from './flags.ts'
 
 /** An error in the arguments: one sentence that names it and says what to write instead. */
 export class UsageError extends Error {}
@@ -26,7 +34,8 @@ type ParsedArguments = {
 }
 
 export function parseFlags(given: readonly string[]): ParsedArguments {
-  const arguments_ = given.flatMap(spellOut)
+  given.forEach(refuseMisspelled)
+  const arguments_ = given.map(expandShortFlag)
   const { flags, input } = meow({
     importMeta: { url: import.meta.url } as ImportMeta,
     argv: keepLast(joinNumbers(arguments_)),
@@ -65,22 +74,26 @@ export function refuseEmpty({ flags, lackingValue }: ParsedArguments): void {
 
 function suggestFlag(unknown: string, command: string | undefined): string {
   const meant = unknown.length > 2 ? findClosestWord(unknown, NAMES) : null
-  if (meant !== null) return `did you mean ${spellFlag(meant)}?`
+  if (meant !== null) return `did you mean ${documentedFlag(meant as FlagName)}?`
   return isCommand(command) ? `see swarmtop help ${command}` : 'see swarmtop --help'
 }
 
-/**
- * Other spellings: `-V`, `--no-colour`, `-simulate`, and a short flag with its value, as in
- * `-Hunix:///run/docker.sock`.
- */
-function spellOut(argument: string): readonly string[] {
-  if (NAMES.some(name => isFlag(`-${argument}`, name))) return [`-${argument}`]
-  if (argument === '-V') return ['--version']
-  if (/^--(?:no-colou?r|colou?r=(?:never|no|off|false))$/.test(argument)) return ['--no-color']
+/** meow would read `-color` as `-c olor`, and `--read-only=yes` as false. */
+function refuseMisspelled(argument: string): void {
+  const withOneDash = NAMES.find(name => isFlag(`-${argument}`, name))
+  if (withOneDash !== undefined)
+    throw new UsageError(`There is no option ${argument}: did you mean ${documentedFlag(withOneDash)}?`)
+  const switched = NAMES.find(name => ROWS[name].value === undefined && argument.startsWith(`${spellFlag(name)}=`))
+  if (switched !== undefined && !/=(?:true|false)$/.test(argument))
+    throw new UsageError(`${spellFlag(switched)} takes no value: write ${documentedFlag(switched)}, or leave it out`)
+}
+
+/** A short flag may be joined with its value, as in the docker CLI: `-Hunix:///run/docker.sock`. */
+function expandShortFlag(argument: string): string {
   const [, letter, value = ''] = /^-(\w)(.*)$/s.exec(argument) ?? []
   const name = NAMES.find(name => ROWS[name].letter === letter && ROWS[name].value !== undefined)
-  if (letter === undefined || name === undefined) return [argument.replace(/^--colour\b/, '--color')]
-  return value === '' ? [spellFlag(name)] : [`${spellFlag(name)}=${value.replace(/^=/, '')}`]
+  if (letter === undefined || name === undefined) return argument
+  return value === '' ? spellFlag(name) : `${spellFlag(name)}=${value.replace(/^=/, '')}`
 }
 
 /** If a flag is given twice, the last one is used, as in the docker CLI: an alias or a script may already have one. */

@@ -1,4 +1,3 @@
-import { parseByteSize } from '../../basics/amounts.ts'
 import { parseDuration } from '../../basics/durations.ts'
 import { HOUR_MS, SECOND_MS } from '../../basics/time-units.ts'
 import { UsageError } from './parse-flags.ts'
@@ -10,15 +9,9 @@ export function readNumber<Default extends number | null>(
   { defaultValue, min, max, unit, isWhole = false }: Limits<Default>,
 ): number | Default {
   if (text === undefined) return defaultValue
-  const plain = text.trim() === '' ? Number.NaN : Number(text)
-  const number = Number.isNaN(plain) ? (WITH_UNIT[unit]?.(text) ?? Number.NaN) : plain
+  const number = text.trim() === '' ? Number.NaN : Number(text)
   if (number >= min && number <= max && (!isWhole || Number.isInteger(number))) return number
   throw new UsageError(`${name} must be ${min} to ${max} ${unit}, not "${text}"`)
-}
-
-/** Parsers for values with a unit, such as `1GiB`, by the unit of a plain number. */
-const WITH_UNIT: Readonly<Record<string, (text: string) => number>> = {
-  MiB: text => (parseByteSize(text) ?? Number.NaN) / 2 ** 20,
 }
 
 type Limits<Default> = {

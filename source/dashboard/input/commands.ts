@@ -31,8 +31,6 @@ const SPECIAL_SCREENS: Readonly<Record<string, Partial<PromptCommand>>> = {
     runOn: (state, { name }) => changeContext(state, name),
     runOnUnknown: changeContext,
   },
-  stacks: { unlistedNames: ['sta'] },
-  trends: { unlistedNames: ['ch'] },
   maintenance: MAINTENANCE_COMMAND,
   secrets: {
     subcommands: SECRET_COMMANDS.secret,
@@ -60,10 +58,9 @@ const SCREEN_COMMANDS: readonly PromptCommand[] = SCREENS.flatMap(({ name, comma
 const explainRecording = (state: State): Step =>
   stay(notifyNoEffect(state, 'Record the screen with swarmtop --cast FILE, or the swarm with --record FILE'))
 
-/** Only names the flags, because recording begins at the start. `record` is unlisted, so that `:rec` is the recovery. */
+/** Only names the flags, because recording begins at the start. */
 const GIF_COMMAND: PromptCommand = {
   name: 'gif',
-  unlistedNames: ['recor', 'record', 'cast'],
   description: 'record the screen with swarmtop --cast, or the swarm with --record',
   run: explainRecording,
   runWith: explainRecording,
@@ -134,9 +131,7 @@ const PASTED_COMMAND = new RegExp(
 /** The command with this name or alias. If there is none, all commands with a name that begins with the text. */
 export function findCommands(word: string): readonly PromptCommand[] {
   const wanted = word.toLowerCase()
-  const named = PROMPT_COMMANDS.find(({ name, aliases = [], unlistedNames = [] }) =>
-    [name, ...aliases, ...unlistedNames].includes(wanted),
-  )
+  const named = PROMPT_COMMANDS.find(({ name, aliases = [] }) => [name, ...aliases].includes(wanted))
   return named === undefined
     ? PROMPT_COMMANDS.filter(command => findNamesWithPrefix(command, wanted).length > 0)
     : [named]

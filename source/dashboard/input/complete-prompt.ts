@@ -84,14 +84,10 @@ function completeValue({ swarm: { reading } }: State, request: ValueRequest, tex
   return { start, candidates: candidates.filter(word => word.startsWith(text.slice(start))), suffix: '' }
 }
 
-/** Short forms are offered only if no full name matches. A command that reserves the word comes first. */
+/** Short forms are offered only if no full name matches. */
 function completeCommandName(word: string): readonly string[] {
   const names = PROMPT_COMMANDS.map(({ name }) => name).filter(name => name.startsWith(word))
-  const reserved = PROMPT_COMMANDS.filter(({ unlistedNames }) => unlistedNames?.includes(word))
-  const first = reserved.flatMap(command => findNamesWithPrefix(command, word))
-  return names.length > 0
-    ? [...new Set([...first, ...names])]
-    : PROMPT_COMMANDS.flatMap(command => findNamesWithPrefix(command, word))
+  return names.length > 0 ? names : PROMPT_COMMANDS.flatMap(command => findNamesWithPrefix(command, word))
 }
 
 function listArguments(

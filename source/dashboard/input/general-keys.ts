@@ -103,7 +103,6 @@ export const GENERAL_KEYS: readonly Action[] = [
     isUrgent: isWhyUrgent,
     command: {
       name: 'why',
-      unlistedNames: ['w', 'wh'],
       argument: ['service', 'task'],
       description: "why a slot isn't running",
       runOn: (state, named) => stay(openWhyOf(state, named)),

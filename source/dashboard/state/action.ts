@@ -39,8 +39,6 @@ export type PromptCommand = {
   readonly name: string
   /** Short forms, as in the docker CLI and in k9s. */
   readonly aliases?: readonly string[]
-  /** Other names that run the command. The help and the completion never offer them. */
-  readonly unlistedNames?: readonly string[]
   /** For the hint: `services, or one by name`. */
   readonly description: string
   /** Omitted if the command has no argument. */

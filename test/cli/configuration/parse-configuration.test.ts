@@ -39,7 +39,7 @@ shared-paths: /mnt/nfs
 bell: true
 mouse: false
 measure: true
-columns: { nodes: [hostname, status], services: name, tasks: 'name, image' }
+columns: { nodes: [hostname, status], services: [name], tasks: [Name, image] }
 read-only: true
 ascii: false
 color: false
@@ -124,31 +124,20 @@ describe('keys', () => {
     )
   })
 
-  test('can be written in many notations', () => {
+  test('can be written as the help shows them, in any case', () => {
     const table = [
       ['Ctrl+V', 'ctrl+v'],
-      ['ctrl-v', 'ctrl+v'],
       ['Space', 'space'],
-      [' ', 'space'],
       ['F5', 'f5'],
       ['↑', 'up'],
       ['Z', 'Z'],
       ['#', '#'],
       ['é', 'é'],
-      ['^V', 'ctrl+v'],
-      ['Control+V', 'ctrl+v'],
-      ['C-v', 'ctrl+v'],
-      ['<C-v>', 'ctrl+v'],
-      ['Return', 'enter'],
-      ['Escape', 'esc'],
+      ['Enter', 'enter'],
+      ['ESC', 'esc'],
       ['PgDn', 'pagedown'],
-      ['Page Down', 'pagedown'],
-      ['page_up', 'pageup'],
-      ['Del', 'delete'],
-      ['Shift-Tab', 'shift+tab'],
-      ['BackTab', 'shift+tab'],
-      ['shift+z', 'Z'],
-      ['Arrow Up', 'up'],
+      ['pageup', 'pageup'],
+      ['Shift+Tab', 'shift+tab'],
     ] as const
     const taken = KEY_ACTIONS.filter(({ group, name }) => group === 'everywhere' && name !== 'drain')
     const freed = taken.map(({ name }) => `${name}: []`).join(', ')
@@ -229,6 +218,14 @@ const WRONG: Readonly<Record<string, readonly [text: string, ...errors: string[]
   'a key that terminals cannot send': [
     'keys: { drain: ctrl+i }',
     'config.yaml:1:9: keys.drain should be a key, like x, ctrl+d, f5, pagedown or space, not "ctrl+i"',
+  ],
+  'a key in another notation': [
+    'keys: { drain: Shift+x }',
+    'config.yaml:1:9: keys.drain should be a key, like x, ctrl+d, f5, pagedown or space, not "Shift+x"',
+  ],
+  'columns without brackets': [
+    "columns: { nodes: 'hostname, status' }",
+    'config.yaml:1:12: columns.nodes should be a list, not a single value',
   ],
   'an action without a key': ['keys: { drain: }', 'config.yaml:1:9: keys.drain should be a list, not nothing'],
   'one key for two actions on a node': [

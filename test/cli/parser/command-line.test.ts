@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { addDefaultSimulation } from '../../../source/build/default-simulation.ts'
-import { documentedFlag, formatHelp, listFlags } from '../../../source/cli/commands/help/help.ts'
+import { formatHelp, listFlags } from '../../../source/cli/commands/help/help.ts'
 import { readCommandLine } from '../../../source/cli/parser/command-line.ts'
 import { ACTIONS, COMMAND_NAMES, type CommandName } from '../../../source/cli/parser/commands.ts'
+import { documentedFlag } from '../../../source/cli/parser/flags.ts'
 import { SCENARIO_NAMES } from '../../../source/simulator/scenarios/names.ts'
 
 const read = (line: string, environment = {}) => readCommandLine(line === '' ? [] : line.split(' '), environment)
@@ -187,7 +188,7 @@ describe('a command line', () => {
     assert.equal(hasColour('--no-color'), false)
     assert.equal(hasColour('', { NO_COLOR: '1' }), false)
     assert.equal(hasColour('', { NO_COLOR: '' }), true)
-    for (const flag of ['--no-colour', '--color=never', '--colour=false']) assert.equal(hasColour(flag), false, flag)
+    assert.equal(hasColour('--color=false'), false)
   })
 })
 
@@ -198,6 +199,13 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['--readonly', 'There is no option --readonly: did you mean --read-only?'],
     ['status --nope', 'There is no option --nope: see swarmtop help status'],
     ['-z', 'There is no option -z: see swarmtop --help'],
+    ['-V', 'There is no option -V: see swarmtop --help'],
+    ['-simulate', 'There is no option -simulate: did you mean --simulate?'],
+    ['-color', 'There is no option -color: did you mean --no-color?'],
+    ['--no-colour', 'There is no option --colour: did you mean --no-color?'],
+    ['--color=never', '--color takes no value: write --no-color, or leave it out'],
+    ['--read-only=yes', '--read-only takes no value: write --read-only, or leave it out'],
+    ['--record a --record-size 1GiB', '--record-size must be 1 to 65536 MiB, not "1GiB"'],
     ['staus', 'There is no command "staus": did you mean status?'],
     ['help staus', 'There is no command "staus": did you mean status?'],
     ['help dashbord', 'There is no command "dashbord": did you mean dashboard?'],
@@ -318,13 +326,13 @@ test('--help names every command and every option of the dashboard, in 45 lines'
     )
   assert.deepEqual(
     findOptions(lines),
-    listFlags('dashboard').map(([name, row]) => documentedFlag(name, row)),
+    listFlags('dashboard').map(([name]) => documentedFlag(name)),
   )
 })
 
 test('the helps of the commands have all options and scenarios, within 80 columns', () => {
   const lines = ([null, 'dashboard', ...COMMAND_NAMES] as const).flatMap(topic => formatHelp(topic).split('\n'))
-  assert.deepEqual(new Set(findOptions(lines)), new Set(listFlags().map(([name, row]) => documentedFlag(name, row))))
+  assert.deepEqual(new Set(findOptions(lines)), new Set(listFlags().map(([name]) => documentedFlag(name))))
   for (const name of SCENARIO_NAMES) assert.ok(formatHelp('dashboard').includes(`\n  ${name} `), name)
   for (const line of lines) assert.ok(line.length <= 80, line)
 })
@@ -332,11 +340,10 @@ test('the helps of the commands have all options and scenarios, within 80 column
 const findOptions = (lines: readonly string[]) =>
   lines.flatMap(line => /^ {2}(?:-\w, )?(--[\w-]+)/.exec(line)?.[1] ?? [])
 
-test('a page of the manual is found by its name, its title, its file or its command', () => {
+test('a page of the manual is found by its name, its file or its command', () => {
   const table = [
     ['manual troubleshooting', 'troubleshooting'],
     ['manual maintenance', 'maintenance'],
-    ['manual configuration', 'keys'],
     ['manual Plan.md#limits', 'plan'],
     ['manual watch', 'scripts'],
     ['help security', 'security'],
@@ -400,7 +407,7 @@ test('help and version can be requested in several ways', () => {
     ['status --help', help('status')],
     ['--host unix:///a status -h', help('status')],
     ['--simulate help', help(null)],
-    ...['--version', '-v', '-V', 'version', 'status -v', '--simulate version'].map(
+    ...['--version', '-v', 'version', 'status -v', '--simulate version'].map(
       line => [line, { kind: 'version' }] as const,
     ),
   ]
@@ -417,8 +424,8 @@ test('completion requires the name of a supported shell', () => {
   assert.equal(usageErrorOf('completion tcsh'), 'There are no completions for "tcsh": use bash, zsh, fish')
 })
 
-test('times and sizes can have a unit', () => {
-  const command = read('--interval 500ms --record a --record-size 1GiB')
+test('times can have a unit', () => {
+  const command = read('--interval 500ms --record a --record-size 1024')
   assert.ok(command.kind === 'dashboard')
   assert.deepEqual([command.options.intervalMs, command.options.record?.sizeBytes], [500, 2 ** 30])
   const status = read('status --wait 1m')
@@ -457,7 +464,7 @@ test('a repeated option has its last value', () => {
     '-c a -c b status',
     '--context a status --context=b',
     '--context=a status -cb',
-    '-context a status -c=b',
+    '--context a status -c=b',
   ])
     assert.deepEqual(context(line), { kind: 'engine', hosts: [], context: 'b' }, line)
 })

@@ -21,11 +21,7 @@ const hintOf = (app: App) => promptOf(app, 200)[0].replace(/^.*?▏\S* +/, '')
 const ghostOf = ({ state }: App) => ghostText(state, state.ui.navigation.prompt)
 
 test('the ghost text and the hint of each prefix of each command show what Enter runs', () => {
-  const names = PROMPT_COMMANDS.flatMap(({ name, aliases = [], unlistedNames = [] }) => [
-    name,
-    ...aliases,
-    ...unlistedNames,
-  ])
+  const names = PROMPT_COMMANDS.flatMap(({ name, aliases = [] }) => [name, ...aliases])
   const words = new Set(names.flatMap(name => [...name].map((_, index) => name.slice(0, index + 1))))
   const app = appWith(wellReading)
   for (const word of words) {

@@ -59,8 +59,6 @@ const PLACES: readonly (readonly [line: string, screen: ScreenRef])[] = [
   ['yaml w1', { kind: 'inspect', ref: { kind: 'node', id: nodeIdOf('w1') } }],
   ['time ping', { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('ping') } }],
   ['lanes ping', { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('ping') } }],
-  ['hi ping', { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('ping') } }],
-  ['history ping', { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('ping') } }],
   ['why ping.1', { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('ping'), slot: '1' } }],
   ['net front', { kind: 'inspect', ref: { kind: 'network', id: 'front' } }],
   ['timeline', { kind: 'events' }],

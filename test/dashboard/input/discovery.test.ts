@@ -38,17 +38,17 @@ for (const size of [
       assert.match(screen(), new RegExp(`:\\w+.* ${words}`))
     })
 
-for (const word of ['record', 'gif', 'cast'])
-  test(`"${word}" leads to --cast and --record, as a command and in the search of the help`, () => {
-    const flags = /ecord the screen with swarmtop --cast.* or the\W+swarm\W+with\W+--record/
-    const start = () => appWith(wellReading).happen({ kind: 'resized', columns: 80, rows: 24 })
-    assert.match(frameOf(start().type(`:${word}`).state), flags)
-    assert.match(frameOf(start().type(`:${word}`).press('enter').state), flags)
-    assert.match(frameOf(start().type(`:${word} demo.cast`).press('enter').state), flags)
+test(':gif, and a search of the help, lead to --cast and --record', () => {
+  const flags = /ecord the screen with swarmtop --cast.* or the\W+swarm\W+with\W+--record/
+  const start = () => appWith(wellReading).happen({ kind: 'resized', columns: 80, rows: 24 })
+  assert.match(frameOf(start().type(':gif').state), flags)
+  for (const line of [':gif', ':gif demo.cast']) assert.match(frameOf(start().type(line).press('enter').state), flags)
+  for (const word of ['record', 'gif', 'cast']) {
     assert.match(frameOf(start().type(`?/${word}`).state), /--cast.*--record/s)
     assert.match(frameOf(start().type(`?/${word}`).press('down', 'enter').state), flags)
     assert.match(frameOf(start().type(`,?/${word}`).state), /--cast.*--record/s)
-  })
+  }
+})
 
 test('M says how to run a command, also on all nodes', async t => {
   const { press, screen } = await startDashboard(t, 'real-stacks', { columns: 80, rows: 24 })

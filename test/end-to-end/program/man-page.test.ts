@@ -4,8 +4,9 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { documentedFlag, listFlags } from '../../../source/cli/commands/help/help.ts'
+import { listFlags } from '../../../source/cli/commands/help/help.ts'
 import { ACTIONS, COMMANDS, MANUAL_PAGE_NAMES } from '../../../source/cli/parser/commands.ts'
+import { documentedFlag } from '../../../source/cli/parser/flags.ts'
 import { SCENARIO_NAMES } from '../../../source/simulator/scenarios/names.ts'
 import { needsLinux } from '../../helpers/process/needs-linux.ts'
 import { findCommand } from '../../real-engines/lab/commands.ts'
@@ -22,7 +23,7 @@ test('man shows every command, action, option, scenario and page, without a warn
     ...ACTIONS,
     ...SCENARIO_NAMES,
     ...MANUAL_PAGE_NAMES,
-    ...listFlags().map(([name, row]) => documentedFlag(name, row)),
+    ...listFlags().map(([name]) => documentedFlag(name)),
   ]
   for (const term of terms)
     assert.ok(

@@ -18,7 +18,14 @@ import {
   type ExitCodes,
   MANUAL_PAGES,
 } from '../../parser/commands.ts'
-import { FLAGS, type FlagCommand, type FlagName, type FlagRow, formatCommands, spellFlag } from '../../parser/flags.ts'
+import {
+  documentedFlag,
+  FLAGS,
+  type FlagCommand,
+  type FlagName,
+  type FlagRow,
+  formatCommands,
+} from '../../parser/flags.ts'
 
 const COLUMNS = 80
 /** Where the texts of options begin. */
@@ -124,12 +131,8 @@ export function formatFlag(name: FlagName, row: FlagRow): string {
 /** `-c` and `--context` */
 export const listSpellings = (name: FlagName, row: FlagRow): readonly string[] => [
   ...(row.letter === undefined ? [] : [`-${row.letter}`]),
-  documentedFlag(name, row),
+  documentedFlag(name),
 ]
-
-/** `--no-color` for a flag that is on by default. */
-export const documentedFlag = (name: FlagName, { isOnByDefault = false }: FlagRow): string =>
-  isOnByDefault ? `--no-${name}` : spellFlag(name)
 
 /** In a list of all flags, names the commands of flags that the dashboard does not have. */
 export const explainFlag = ({ commands, help }: FlagRow): string =>

@@ -107,16 +107,11 @@ export const SORT_COMMAND: PromptCommand = {
 function sortByArgument(state: State, argument: string): Step {
   const [prefix = '', direction = '', ...rest] = argument.trim().toLowerCase().split(/\s+/)
   const columns = sortableColumns(focusedPanel(state))
-  const prefixed = columns.filter(name => name.startsWith(prefix))
-  // `c` is short for `current`, although `cpu` begins with it too.
-  const withoutUsage = prefixed.filter(name => !isUsageColumn(state, name))
-  const matching = withoutUsage.length > 0 ? withoutUsage : prefixed
-  const column = columns.includes(prefix) ? prefix : matching[0]
-  const isAmbiguous = column !== prefix && matching.length > 1
+  const matching = columns.includes(prefix) ? [prefix] : columns.filter(name => name.startsWith(prefix))
+  const [column] = matching
   if (columns.length === 0) return warn(state, 'Nothing to sort here')
-  if (column === undefined || isAmbiguous) {
-    return warn(state, `There is no column "${prefix}" here: use ${columns.join(', ')}`)
-  }
+  if (column === undefined) return warn(state, `There is no column "${prefix}" here: use ${columns.join(', ')}`)
+  if (matching.length > 1) return warn(state, `"${prefix}" matches ${matching.join(', ')}: type more`)
   if (rest.length > 0 || !['', 'asc', 'desc'].includes(direction)) {
     return warn(state, `Only asc or desc can follow the column: :sort ${column} desc`)
   }

@@ -26,7 +26,6 @@ const OPTIONS = ['--traffic', '--ports', '--image']
 export const CHECK_NETWORK_COMMAND: PromptCommand = {
   name: 'check-network',
   aliases: ['ping'],
-  unlistedNames: ['che', 'chec', 'check'],
   description: 'can tasks reach each other? [NETWORK] [--traffic] [--ports]',
   argument: 'text',
   needs: [{ kind: 'networks' }],

@@ -6,7 +6,7 @@ import {
   findNewFailure,
   findStepFailure,
 } from '../../../operations/progress/finished-services.ts'
-import type { VersionChange } from '../../../operations/progress/recorded-fields.ts'
+import type { VersionChange } from '../../../operations/progress/recorded-values.ts'
 import { usesSecret } from '../../../operations/secrets/secret-versions.ts'
 import { prepareWayBack } from '../../../operations/secrets/way-back.ts'
 import type { Reminder, Sequence, SequenceStop, SequenceTitle, WayBack } from '../../../operations/sequence.ts'

@@ -24,7 +24,7 @@ import { askForValueOfTargets } from './ask-value.ts'
 import { findObstacle } from './send-operation.ts'
 import { extendToStacks } from './stack-commands.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices, targetStacks } from './targets.ts'
-import { type CommandTexts, HISTORY_LIMIT_COMMAND, namedValueCommand, valueCommand } from './value-commands.ts'
+import { type CommandTexts, namedValueCommand, valueCommand } from './value-commands.ts'
 
 /** An operation that needs nothing but its targets: the marked, selected or shown objects. */
 type OperationKey = Omit<Action, 'group' | 'run' | 'whyNot' | 'command'> & {
@@ -113,7 +113,6 @@ const FORCE_UPDATE: Action = serviceKey(target => ({ kind: 'force-update', ...ta
   command: {
     name: 'force',
     aliases: ['force-update', 'restart'],
-    unlistedNames: ['rest', 'resta', 'restar'],
     description: 'force update a service or a stack',
     whyNot: (state, name) =>
       explainNoChangeNow(state) ??
@@ -144,7 +143,6 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     command: {
       name: 'rollback',
       aliases: ['roll-back', 'undo'],
-      unlistedNames: ['ro'],
       description: 'roll back a service',
     },
   }),
@@ -196,15 +194,13 @@ export const SWARM_KEYS: readonly Action[] = [
     run: state => stay(toggleMasks(state)),
     isUseful: state => state.swarm.reading !== null,
   },
-  {
-    ...valueKey('set-history-limit', {
-      name: 'history-limit',
-      keys: ['H'],
-      description: 'history limit: tasks to keep per slot',
-      barLabel: 'history limit',
-    }),
-    command: HISTORY_LIMIT_COMMAND,
-  },
+  valueKey('set-history-limit', {
+    name: 'history-limit',
+    keys: ['H'],
+    description: 'history limit: tasks to keep per slot',
+    barLabel: 'history limit',
+    command: { name: 'history-limit', description: 'tasks to keep per slot: history-limit 5' },
+  }),
 ]
 
 /** Commands for operations that have no key of their own. */

@@ -10,8 +10,7 @@ import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
-import { explainAmbiguity, findByKinds, listNamed } from '../navigation/find-by-name.ts'
-import { push } from '../navigation/views.ts'
+import { findByKinds, listNamed } from '../navigation/find-by-name.ts'
 import { askForValue, askForValueOfTargets, createValueRequest, enterValue } from './ask-value.ts'
 
 /** The operation that a command performs on each kind of object. */
@@ -27,6 +26,7 @@ export function valueCommand(kind: ValueOperationKind, texts: CommandTexts): Pro
     ...texts,
     argument: 'text',
     runWith: (state, argument) => submitValue(state, createValueRequest(state, kind), argument),
+    whyNot: explainNoChangeNow,
   }
 }
 
@@ -45,34 +45,6 @@ export function namedValueCommand(operations: OperationByKind, texts: CommandTex
     valueRequest: (state, argument) => parseRequest(state, operations, kinds, argument),
     whyNot: explainNoChangeNow,
   }
-}
-
-/**
- * `history-limit 5` sets the limit of the swarm. With the name of a service, the command does the same as `time api`,
- * because users type `history api` for that.
- */
-export const HISTORY_LIMIT_COMMAND: PromptCommand = {
-  name: 'history-limit',
-  unlistedNames: ['history'],
-  argument: 'text',
-  description: 'tasks to keep per slot: history-limit 5',
-  runWith: (state, argument) => {
-    const services = findNamedServices(state, argument)
-    const [service] = services
-    if (service === undefined) {
-      return submitValue(state, createValueRequest(state, 'set-history-limit'), argument)
-    }
-    const problem = explainAmbiguity(services, argument)
-    if (problem !== null) return warn(state, problem)
-    return stay(push(state, { kind: 'lanes', ref: { kind: 'service', id: service.id } }))
-  },
-  whyNot: (state, argument) => (findNamedServices(state, argument).length > 0 ? null : explainNoChangeNow(state)),
-}
-
-/** A number is a limit, even if a service has this name. */
-function findNamedServices(state: State, argument: string): readonly NamedRef[] {
-  const name = argument.trim()
-  return /\D/.test(name) ? findByKinds(state, ['service'], name) : []
 }
 
 function askForTargets(state: State, kind: ValueOperationKind | null): Step {

@@ -23,7 +23,6 @@ import { openChecksAtTop } from '../navigation/open-checks.ts'
 
 export const WHAT_IF_COMMAND: PromptCommand = {
   name: 'what-if',
-  unlistedNames: ['whatif'],
   description: 'what if a node or a zone fails? [NODE|LABEL=VALUE…]',
   argument: 'text',
   run: state => startWhatIf(state, []),

@@ -40,11 +40,11 @@ test('tasks are sorted by their use, and tasks without a number come last', asyn
   assert.deepEqual([...new Set(services)], ['NAME', 'search', 'api', 'edge', '\\_'])
 })
 
-test(':sort c means the current state, and :sort cp the CPU', async t => {
+test(':sort c lists the columns that it matches, and :sort cp means the CPU', async t => {
   const program = await startDashboard(t, 'full-disk')
   await program.press('4')
   await program.enter(':sort c')
-  assert.match(program.screen(), /CURRENT STATE↑/)
+  assert.match(program.screen(), /"c" matches current, cpu: type more/)
   await program.enter(':sort cp')
   assert.match(program.screen(), /CPU↓/)
 })

@@ -64,6 +64,9 @@ for (const [columns, rows] of [
   })
 }
 
-test(':check is completed to the command that it runs', () => {
-  assert.equal(appWith(wellReading).type(':check').press('tab').state.ui.navigation.prompt.text, 'check-network')
+test(':check lists the commands that it matches', () => {
+  assert.match(
+    frameOf(appWith(wellReading).type(':check').press('enter').state),
+    /"check" matches checks.*check-network/,
+  )
 })

@@ -24,7 +24,7 @@ describe('after a service is scaled down or removed', () => {
     assert.equal(allIds(app.state, 'tasks').size, 2)
     app.press('4')
     assert.deepEqual(names(), ['api.1', 'api.2'])
-    app.press(':').type('history api').press('enter')
+    app.press(':').type('time api').press('enter')
     assert.equal(rowsOf(app.state, 'lanes').length, 9)
   })
 
