@@ -43,11 +43,16 @@ export type Printer = {
     parts: readonly [effect: string, rest: string],
     look: Look,
   ) => readonly string[]
+  /** Wraps the texts of a label. They begin beside it in the cell `start`, or below it if `start` is null. */
+  readonly layOutEntry: (label: string, look: Look, texts: readonly string[], start: number | null) => readonly string[]
+  /** A title with indented items; nothing without items. */
+  readonly layOutList: (title: string, texts: readonly string[]) => readonly string[]
   /** Whether the start of this output has left the terminal when the shell's prompt appears below it. */
   readonly isTooTall: (paragraphs: Paragraphs) => boolean
 }
 
 const MIN_TEXT_COLUMNS = 30
+const ENTRY_INDENT = 4
 const NO_COLOURS: Palette = { theme: 'neutral', depth: 1 }
 
 export function createPrinter(options: TextOptions): Printer {
@@ -73,6 +78,14 @@ export function createPrinter(options: TextOptions): Printer {
         return length === 0 ? line : paint(look, line.slice(0, length)) + line.slice(length)
       })
     },
+    layOutEntry: (label, look, texts, start) => {
+      const indent = ' '.repeat(start ?? ENTRY_INDENT)
+      const [first = '', ...others] = texts.flatMap(text => layOut(indent, text, `${indent}  `))
+      const painted = paint(look, show(label))
+      return start === null ? [painted, first, ...others] : [painted + first.slice(textWidth(show(label))), ...others]
+    },
+    layOutList: (title, texts) =>
+      texts.length === 0 ? [] : [title, ...texts.flatMap(text => layOut('  ', text, '    '))],
     isTooTall: paragraphs => {
       const lines = joinParagraphs(paragraphs).split('\n')
       return rows !== undefined && lines.reduce((sum, line) => sum + countRows(line), 0) > rows

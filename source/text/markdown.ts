@@ -24,6 +24,10 @@ export function toInlineCode(line: string): string {
 export const toCellCode = (line: string): string =>
   line.replace(/\||[^|]+/g, part => (part === '|' ? '&#124;' : toInlineCode(part)))
 
+/** A title with a list of untrusted texts; nothing without texts. */
+export const toMarkdownList = (title: string, texts: readonly string[]): readonly string[] =>
+  texts.length === 0 ? [] : [title, '', ...texts.map(text => `- ${toMarkdown(text)}`)]
+
 export function toCodeBlock(lines: readonly string[]): readonly string[] {
   const visible = lines.map(line => visibleText(line))
   const fence = createFence(visible.join('\n'), 3)

@@ -62,7 +62,7 @@ export function compareObjects(
 /** `stored`: differs if the object has changed. `settings`: for `diffSpecs`. */
 type ListedObject = { readonly name: string; readonly stored: unknown; readonly settings: () => object }
 
-function compareObject(kind: PlannedKind, id: string, old?: ListedObject, now?: ListedObject): ComparedObject {
+export function compareObject(kind: PlannedKind, id: string, old?: ListedObject, now?: ListedObject): ComparedObject {
   const object = { kind, id, name: (now ?? old)?.name ?? id }
   if (now === undefined) return { ...object, change: 'removed', fields: [] }
   if (old !== undefined && isSameSpec(old.stored, now.stored)) return { ...object, change: 'unchanged', fields: [] }
@@ -78,13 +78,7 @@ function compareObject(kind: PlannedKind, id: string, old?: ListedObject, now?: 
     : { ...object, change: 'changed', fields: [OTHER_FORM] }
 }
 
-/**
- * The settings that differ between two specs, with masked values. A new object lists no switch that is off: newer CLIs
- * send switches that older engines do not store.
- */
-export const listChangedFields = (old: object | undefined, now: object): readonly PlannedField[] =>
-  listChanges(old, now).map(toMaskedField)
-
+/** A new object lists no switch that is off: newer CLIs send switches that older engines do not store. */
 const listChanges = (old: unknown, now: unknown): readonly SettingChange[] =>
   joinReferences(diffSpecs(old ?? {}, now)).filter(
     ({ before, after }) => before !== after && (old !== undefined || after !== 'no'),

@@ -45,35 +45,51 @@ type ProblemContext = {
   readonly explainUnplaced: (serviceId: string) => string | null
 }
 
-/** Describes the risks of a service as problems, and adds those that only a command can have. */
+/** Words a risk for its place beside the name of its service, with the facts that only the copy shows. */
+type RiskFormat = (risk: Risk, effects: ServiceEffects, context: ProblemContext) => PlannedProblem | null
+
+/** Describes the risks of a service as problems, and adds those that only a command can have. Other kinds are left out. */
 export function findServiceProblems(effects: ServiceEffects, context: ProblemContext): readonly PlannedProblem[] {
-  const describe = (...kinds: readonly RiskKind[]): readonly PlannedProblem[] =>
-    kinds.flatMap(kind =>
-      effects.risks.flatMap(risk => (risk.kind === kind ? (describeRisk(risk, effects, context) ?? []) : [])),
+  const describeRisks = (risks: readonly Risk[], format: RiskFormat): readonly PlannedProblem[] =>
+    risks.flatMap(risk => withFacts(format(risk, effects, context), risk) ?? [])
+  const describe = (kinds: readonly RiskKind[], format: RiskFormat): readonly PlannedProblem[] =>
+    describeRisks(
+      kinds.flatMap(kind => effects.risks.filter(risk => risk.kind === kind)),
+      format,
     )
-  const [unplaced] = [...describe('never-starts', 'pending'), ...findTasksWithoutAddress(effects, context.run)]
-  const [failing] = [...describe('missing-object', 'failing'), ...findOngoingFailure(effects, context.run)]
-  const causes = [unplaced, failing, ...describe('update-fails')].filter(problem => problem !== undefined)
-  const data = listDataRisks(effects, context).flatMap(risk => describeRisk(risk, effects, context) ?? [])
+  const [unplaced] = [
+    ...describe(['never-starts', 'pending'], formatPending),
+    ...findTasksWithoutAddress(effects, context.run),
+  ]
+  const [failing] = [
+    ...describe(['missing-object'], formatMissingObjects),
+    ...describe(['failing'], formatFailing),
+    ...findOngoingFailure(effects, context.run),
+  ]
+  const causes = [unplaced, failing, ...describe(['update-fails'], formatFailedUpdate)].filter(one => one !== undefined)
+  const hasOtherCause = causes.some(({ kind, isExisting }) => kind !== 'unplaced' || !isExisting)
   return [
     ...(failing === undefined ? findStartError(effects, context.run) : []),
     ...causes,
-    ...describe('stays-down', 'stays-short').map(problem =>
-      causes.some(({ kind, isExisting }) => kind !== 'unplaced' || !isExisting)
-        ? { ...problem, severity: 'warning' as const }
-        : problem,
-    ),
-    ...describe('may-stay-down', 'rejected', 'other-system', 'long-outage', 'outage'),
+    ...describe(['stays-down', 'stays-short'], formatShortage(hasOtherCause ? warning : error)),
+    ...describe(['may-stay-down', 'rejected', 'other-system'], warnOf('failing')),
+    ...describe(['long-outage', 'outage'], formatOutage),
     ...findRepeatedFailure(effects, context.run),
-    ...describe('loses-rollback', 'data-unreadable', 'data-misplaced', 'mount-moved', 'data-deleted', 'shared-writes'),
-    ...describe('tolerated-loss', 'old-options'),
-    ...data.slice(0, 1),
-    ...describe('port-moves', 'untied', 'worker-socket'),
+    ...describe(['loses-rollback'], () => warning('update', "a rollback can't return to the earlier spec afterwards")),
+    ...describe(['data-unreadable', 'data-misplaced', 'mount-moved', 'data-deleted'], formatDataRisk),
+    ...describe(['shared-writes', 'tolerated-loss'], formatDataRisk),
+    ...describe(['old-options'], warnOf('update')),
+    ...describeRisks(listDataRisks(effects, context), formatDataRisk).slice(0, 1),
+    ...describe(['port-moves'], risk => (risk.weight === 'info' ? null : warning('port', clauseOf(risk)))),
+    ...describe(['untied'], warnOf('update')),
+    ...describe(['worker-socket'], warnOf('failing')),
     ...findUndoneRotations(effects),
     ...findSystemPorts(effects),
-    ...describe('runs-again'),
+    ...describe(['runs-again'], () =>
+      effects.after?.job ? warning('job', 'the job will run again from the start') : null,
+    ),
     ...(causes.length > 0 ? [] : findMisjudgedRun(effects, context)),
-    ...describe('loses-settings'),
+    ...describe(['loses-settings'], risk => warning(risk.weight === 'danger' ? 'engine' : 'update', clauseOf(risk))),
   ]
 }
 
@@ -84,81 +100,59 @@ const existing = (kind: PlannedProblem['kind'], text: string): PlannedProblem =>
   isExisting: true,
 })
 
-function describeRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext): PlannedProblem | null {
+function withFacts(problem: PlannedProblem | null, risk: Risk): PlannedProblem | null {
   const { kind, durationMs = 0, isCertain, harmsStore } = risk
-  const problem = formatRisk(risk, effects, context)
   const facts = { ...(isCertain !== undefined && { isCertain }), ...(harmsStore && { harmsStore }) }
   return problem && { ...problem, risk: { kind, durationMs, ...facts } }
 }
 
-/** A problem stands beside the name of its service, and has the facts that only the copy shows. */
-function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext): PlannedProblem | null {
-  const { id, pendingTasks, shortages, updates, missingObjects } = effects
-  const { clause = risk.text } = risk
-  switch (risk.kind) {
-    case 'never-starts':
-    case 'pending': {
-      const reason = context.explainUnplaced(id) ?? pendingTasks[0]?.reason
-      const text = `${formatCount(pendingTasks.length, 'task')} can't be scheduled: ${reason}`
-      return waitsAsBefore(effects, context.cluster) ? existing('unplaced', text) : error('unplaced', text)
-    }
-    case 'missing-object':
-      return error(
-        'failing',
-        `new tasks can't start without ${formatList(missingObjects.map(({ kind, name }) => `the ${kind} ${name}`))}`,
-      )
-    case 'failing': {
-      const reason = explainLastFailure(id, context.run)
-      return reason === null ? null : error('failing', `new tasks keep failing: ${reason}`)
-    }
-    case 'update-fails': {
-      const isRolledBack = updates[0]?.state === 'rollback_completed'
-      return error('update', isRolledBack ? 'the update fails, and Swarm rolls it back' : (updates[0]?.message ?? ''))
-    }
-    case 'stays-down':
-    case 'stays-short': {
-      const { leastRunningAfter = 0, desired = 0 } = shortages[0] ?? {}
-      const chance = risk.isCertain === false ? 'may have ' : ''
-      return error('downtime', `${chance}${leastRunningAfter} of ${formatCount(desired, 'task')} running afterwards`)
-    }
-    case 'outage':
-    case 'long-outage': {
-      const { durationMs = 0, maxDurationMs } = risk
-      const slow =
-        maxDurationMs === undefined ? '' : `, or ${formatRoughDuration(maxDurationMs)} if the old ones stop slowly`
-      return warning('downtime', `no task runs for ${formatRoughDuration(durationMs)}${slow}${formatDoubt(risk)}`)
-    }
-    case 'may-stay-down':
-    case 'worker-socket':
-    case 'other-system':
-    case 'rejected':
-      return warning('failing', clause)
-    case 'loses-rollback':
-      return warning('update', "a rollback can't return to the earlier spec afterwards")
-    case 'data-left':
-      // New replicas beside running ones have no data to lose.
-      return risk.isCertain === undefined ? null : (risk.isCertain ? error : warning)('data', clause)
-    case 'data-misplaced':
-    case 'data-unreadable':
-    case 'tolerated-loss':
-    case 'mount-moved':
-    case 'data-deleted':
-    case 'data-abandoned':
-    case 'data-unused':
-    case 'shared-writes':
-      return (risk.harmsStore ? error : warning)('data', clause)
-    case 'port-moves':
-      return risk.weight === 'info' ? null : warning('port', clause)
-    case 'untied':
-    case 'old-options':
-      return warning('update', clause)
-    case 'runs-again':
-      return effects.after?.job == null ? null : warning('job', 'the job will run again from the start')
-    case 'loses-settings':
-      return warning(risk.weight === 'danger' ? 'engine' : 'update', clause)
-    default:
-      return null
+const clauseOf = ({ clause, text }: Risk): string => clause ?? text
+
+const warnOf =
+  (kind: PlannedProblem['kind']): RiskFormat =>
+  risk =>
+    warning(kind, clauseOf(risk))
+
+const formatPending: RiskFormat = (_, effects, { explainUnplaced, cluster }) => {
+  const { id, pendingTasks } = effects
+  const text = `${formatCount(pendingTasks.length, 'task')} can't be scheduled: ${explainUnplaced(id) ?? pendingTasks[0]?.reason}`
+  return waitsAsBefore(effects, cluster) ? existing('unplaced', text) : error('unplaced', text)
+}
+
+const formatMissingObjects: RiskFormat = (_, { missingObjects }) => {
+  const names = missingObjects.map(({ kind, name }) => `the ${kind} ${name}`)
+  return error('failing', `new tasks can't start without ${formatList(names)}`)
+}
+
+const formatFailing: RiskFormat = (_, { id }, { run }) => {
+  const reason = explainLastFailure(id, run)
+  return reason === null ? null : error('failing', `new tasks keep failing: ${reason}`)
+}
+
+const formatFailedUpdate: RiskFormat = (_, { updates: [update] }) => {
+  const isRolledBack = update?.state === 'rollback_completed'
+  return error('update', isRolledBack ? 'the update fails, and Swarm rolls it back' : (update?.message ?? ''))
+}
+
+const formatShortage =
+  (create: typeof error): RiskFormat =>
+  ({ isCertain }, { shortages }) => {
+    const { leastRunningAfter = 0, desired = 0 } = shortages[0] ?? {}
+    const chance = isCertain === false ? 'may have ' : ''
+    return create('downtime', `${chance}${leastRunningAfter} of ${formatCount(desired, 'task')} running afterwards`)
   }
+
+const formatOutage: RiskFormat = risk => {
+  const { durationMs = 0, maxDurationMs } = risk
+  const slow =
+    maxDurationMs === undefined ? '' : `, or ${formatRoughDuration(maxDurationMs)} if the old ones stop slowly`
+  return warning('downtime', `no task runs for ${formatRoughDuration(durationMs)}${slow}${formatDoubt(risk)}`)
+}
+
+const formatDataRisk: RiskFormat = risk => {
+  if (risk.kind !== 'data-left') return (risk.harmsStore ? error : warning)('data', clauseOf(risk))
+  // New replicas beside running ones have no data to lose.
+  return risk.isCertain === undefined ? null : (risk.isCertain ? error : warning)('data', clauseOf(risk))
 }
 
 function findTasksWithoutAddress(

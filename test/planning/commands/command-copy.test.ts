@@ -5,7 +5,7 @@ import {
   listCommandRisks,
   summariseCommandEffects,
 } from '../../../source/operations/commands/summarise-command-plan.ts'
-import { listChangedFields } from '../../../source/planning/commands/compare-objects.ts'
+import { compareObject } from '../../../source/planning/commands/compare-objects.ts'
 import type { ApiService, ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import {
   type CopyClient,
@@ -362,7 +362,8 @@ test('a plan masks the old and the new join token completely', () => {
 })
 
 test('a plan masks a join token that does not look like one', () => {
-  const fields = listChangedFields({ JoinTokens: { Manager: 'old' } }, { JoinTokens: { Manager: 'new' } })
+  const withToken = Manager => ({ name: 'swarm', stored: Manager, settings: () => ({ JoinTokens: { Manager } }) })
+  const { fields } = compareObject('swarm', '', withToken('old'), withToken('new'))
   assert.deepEqual(fields, [{ name: 'join tokens manager', from: '•••', to: '•••' }])
 })
 

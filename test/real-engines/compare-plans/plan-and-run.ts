@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict'
 import type { CommandPlan, PlannedField, PlannedKind } from '../../../source/operations/commands/command-plan.ts'
-import { listChangedFields } from '../../../source/planning/commands/compare-objects.ts'
+import { compareObject } from '../../../source/planning/commands/compare-objects.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
-import { toEffectiveSpec } from '../../../source/swarm/rules/effective-spec.ts'
-import { isSameSpec } from '../../../source/swarm/rules/same-spec.ts'
 import { onSockets, swarmtop } from '../../helpers/built-program.ts'
 import { waitFor } from '../../helpers/process/wait-for.ts'
 import { callSocket } from '../../helpers/servers/served-world.ts'
@@ -119,12 +117,11 @@ function listRealChanges(before: Swarm, after: Swarm): readonly string[] {
   const [old, now] = [listObjects(before), listObjects(after)]
   return [...new Set([...old.keys(), ...now.keys()])]
     .flatMap(key => {
-      const [from, to] = [old.get(key), now.get(key)]
-      if (to === undefined) return formatChange(key, 'removed', [])
-      if (isSameSpec(from, to)) return []
-      if (from === undefined) return formatChange(key, 'created', listChangedFields(from, to))
-      const [older, newer] = key.startsWith('service ') ? [from, to].map(toEffectiveSpec) : [from, to]
-      return formatChange(key, 'changed', listChangedFields(older, newer))
+      const [from, to] = [old.get(key), now.get(key)].map(
+        stored => stored && { name: key, stored, settings: () => stored },
+      )
+      const { change, fields } = compareObject(key.split(' ')[0], key, from, to)
+      return change === 'unchanged' ? [] : formatChange(key, change, fields)
     })
     .toSorted()
 }

@@ -8,7 +8,7 @@ import { formatObjectName, type PlanEntry } from '../../../operations/commands/e
 import { formatTrouble, listUnplannedOutput, type PlanTrouble } from '../../../operations/commands/list-trouble.ts'
 import { isRed, splitOffCause } from '../../../operations/consequences/consequence.ts'
 import { listOutputLines } from '../../../swarm/masking/docker-output.ts'
-import { toCodeBlock, toMarkdown } from '../../../text/markdown.ts'
+import { toCodeBlock, toMarkdown, toMarkdownList } from '../../../text/markdown.ts'
 import { formatMarkdownTable } from '../../../text/tables.ts'
 import { DANGER, FIELD, GOOD, type Look, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { createPrinter, joinParagraphs, type Printer, type TextOptions } from '../../printer.ts'
@@ -26,7 +26,6 @@ const signOf = (trouble: PlanTrouble): string => (isRed(trouble) ? '✗' : '!')
 /** A longer name gets a row of its own. */
 const MAX_NAME_COLUMNS = 32
 const MAX_NAMES = 20
-const INDENT = '    '
 /** In a file or a pipe, a plan of this many lines repeats its errors at the end. */
 const LONG_PLAN_ROWS = 20
 
@@ -35,15 +34,12 @@ export function formatPlanAsText(plan: CommandPlan, options: TextOptions): strin
   const explainPlan = isTerminal ? explainHarmsOnce : explainCommandPlan
   const { trouble, entries, unchanged, notes, verdict, counts } = explainPlan(plan)
   const printer = createPrinter(options)
-  const { show, paint, layOut, isTooTall } = printer
+  const { show, paint, layOut, layOutList, isTooTall } = printer
   const body = [
     // On a terminal, an error may be the only line that names its services.
     trouble.flatMap(one => paintTrouble(one, isTerminal && one.weight === 'danger' ? ALL_NAMES : MAX_NAMES, printer)),
     [...formatEntries(entries, printer), ...(unchanged === '' ? [] : layOut('= ', unchanged))],
-    (plan.unknowns.length === 0
-      ? []
-      : [UNKNOWNS_TITLE, ...plan.unknowns.flatMap(text => layOut('  ', text, INDENT))]
-    ).map(row => paint(QUIET, row)),
+    layOutList(UNKNOWNS_TITLE, plan.unknowns).map(row => paint(QUIET, row)),
     ...(plan.whatIf === undefined ? [] : formatComparisonAsText(plan.whatIf, printer)),
   ]
   const noteRows = notes.flatMap(text => layOut('', text))
@@ -68,21 +64,17 @@ function paintTrouble(trouble: PlanTrouble, maxNames: number, { layOutEffect }: 
 }
 
 /** A table if every change fits beside the names. Otherwise the changes stand below their name, and have the whole width. */
-function formatEntries(entries: readonly PlanEntry[], { columns, show, paint, layOut }: Printer): readonly string[] {
+function formatEntries(entries: readonly PlanEntry[], { columns, show, layOutEntry }: Printer): readonly string[] {
   const measure = (text: string): number => textWidth(show(text))
   const nameColumns = Math.max(0, ...entries.map(({ name }) => measure(name)))
   const fits = (lines: PlanEntry['lines'], start: number): boolean =>
     lines.every(({ text }) => start + measure(text) <= columns)
   const isTable = nameColumns <= MAX_NAME_COLUMNS && entries.every(({ lines }) => fits(lines, nameColumns + 4))
   return entries.flatMap(({ sign, name, lines }) => {
-    const label = paint(SIGN_LOOKS[sign], show(`${sign} ${name}`))
     const start = (isTable ? nameColumns : measure(name)) + 4
-    if (!isTable && (lines.length > 1 || !fits(lines, start)))
-      return [label, ...lines.flatMap(({ text }) => layOut(INDENT, text, `${INDENT}  `))]
-    return lines.map(
-      ({ text }, index) =>
-        (index === 0 ? label + ' '.repeat(start - 2 - measure(name)) : ' '.repeat(start)) + show(text),
-    )
+    const isBeside = isTable || (lines.length === 1 && fits(lines, start))
+    const texts = lines.map(({ text }) => text)
+    return layOutEntry(`${sign} ${name}`, SIGN_LOOKS[sign], texts, isBeside ? start : null)
   })
 }
 
@@ -103,7 +95,7 @@ export function formatPlanAsMarkdown(plan: CommandPlan): string {
     }),
     formatMarkdownTable(['', 'object', 'change'], rows),
     unchanged === '' && notes.length === 0 ? [] : [`${[unchanged, ...notes].filter(Boolean).join('. ')}.`],
-    plan.unknowns.length === 0 ? [] : [UNKNOWNS_TITLE, '', ...plan.unknowns.map(text => `- ${toMarkdown(text)}`)],
+    toMarkdownList(UNKNOWNS_TITLE, plan.unknowns),
     ...(plan.whatIf === undefined ? [] : formatComparisonAsMarkdown(plan.whatIf)),
     toCodeBlock([shortenText(plan.command, MAX_COMMAND_LENGTH)]),
     output === ''

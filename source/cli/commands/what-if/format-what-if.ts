@@ -20,7 +20,7 @@ import {
   type WhatIfReport,
   type WorsenedCase,
 } from '../../../operations/what-if/what-if-case.ts'
-import { toMarkdown } from '../../../text/markdown.ts'
+import { toMarkdown, toMarkdownList } from '../../../text/markdown.ts'
 import { formatMarkdownRow, formatMarkdownTable, type PrintedCells } from '../../../text/tables.ts'
 import { DANGER, GOOD, type Look, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { createPrinter, joinParagraphs, type Paragraphs, type Printer, type TextOptions } from '../../printer.ts'
@@ -68,23 +68,18 @@ const MAX_LINES_PER_CASE = 12
 /** GitHub refuses a comment of more than 65,536 characters. */
 const MAX_TABLE_LENGTH = 45_000
 
-function layOutText({ cases, presumptions }: WhatIfReport, { show, paint, layOut }: Printer): Paragraphs {
+function layOutText({ cases, presumptions }: WhatIfReport, printer: Printer): Paragraphs {
+  const { show, paint, layOut, layOutEntry, layOutList } = printer
   const eventful = listEventful(cases)
   const longest = Math.max(0, ...eventful.map(({ name }) => textWidth(show(name))))
-  const isTable = longest <= MAX_NAME_COLUMNS
-  const indent = ' '.repeat(isTable ? longest + 4 : 4)
-  const rows = eventful.flatMap(one => {
-    const label = show(`${signOf(one)} ${one.name}`)
-    const painted = paint(isCaseRed(one) ? DANGER : WARNING, label)
-    const [first = '', ...others] = listLines(one, cases).flatMap(text => layOut(indent, text, `${indent}  `))
-    return [...(isTable ? [painted + first.slice(textWidth(label))] : [painted, first]), ...others]
-  })
-  const list = (title: string, texts: readonly string[]): readonly string[] =>
-    texts.length === 0 ? [] : [title, ...texts.flatMap(text => layOut('  ', text, '    '))]
+  const start = longest <= MAX_NAME_COLUMNS ? longest + 4 : null
+  const rows = eventful.flatMap(one =>
+    layOutEntry(`${signOf(one)} ${one.name}`, isCaseRed(one) ? DANGER : WARNING, listLines(one, cases), start),
+  )
   return [
     [...rows, ...formatSurvivors(cases).flatMap(text => layOut('✓ ', text).map(row => paint(GOOD, row)))],
-    list('Fixes:', listRemedies(cases)),
-    list('Assumptions:', presumptions).map(row => paint(QUIET, row)),
+    layOutList('Fixes:', listRemedies(cases)),
+    layOutList('Assumptions:', presumptions).map(row => paint(QUIET, row)),
   ]
 }
 
@@ -95,14 +90,12 @@ function layOutMarkdown({ cases, presumptions }: WhatIfReport, maxLength: number
     listLines(one, cases).map(toMarkdown).join('<br>'),
   ])
   const shown = takeFitting(rows, maxLength)
-  const list = (title: string, texts: readonly string[]): readonly string[] =>
-    texts.length === 0 ? [] : [title, '', ...texts.map(text => `- ${toMarkdown(text)}`)]
   return [
     formatMarkdownTable(['', 'lost', 'effect'], shown),
     shown.length === rows.length ? [] : [`${formatCount(rows.length - shown.length, 'more case')}: see \`--json\`.`],
     formatSurvivors(cases).map(text => `\`✓\` ${toMarkdown(text)}`),
-    list('Fixes:', listRemedies(cases)),
-    list('Assumptions:', presumptions),
+    toMarkdownList('Fixes:', listRemedies(cases)),
+    toMarkdownList('Assumptions:', presumptions),
   ]
 }
 

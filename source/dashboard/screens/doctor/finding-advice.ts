@@ -15,7 +15,9 @@ import type { State } from '../../state/state.ts'
 import { advicePanel } from '../panels/advice-panel.tsx'
 import { findSelectedRow } from '../panels/rows.ts'
 import { remedyFacts, troubleFacts, troubleHeading } from '../problems/advice-facts.ts'
-import { DOCTOR, type DoctorRow, findRowRemedies, listDoctorKeys, listSubjectNames } from './doctor.tsx'
+import { DOCTOR, listDoctorKeys } from './doctor.tsx'
+import { type DoctorRow, findRowRemedies } from './doctor-rows.ts'
+import { listSubjectNames } from './draw-finding.ts'
 
 /** Explains the selected finding. Keys still act on its subject. */
 export const FINDING_ADVICE = advicePanel({

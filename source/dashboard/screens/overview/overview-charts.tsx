@@ -35,13 +35,16 @@ export const isOverviewChart = (panel: PanelDefinition): boolean => CHARTS.some(
 export const MIN_CHART_WIDTH = 36
 const MIN_CHART_HEIGHT = BORDER_ROWS + 2
 
+/** Any change of a count is worth a chart. A percentage must move by more than its noise, and by at least one dot. */
 function hasChanged(series: Series | undefined, height: number): boolean {
   if (series === undefined) return false
   const { base, top } = measureExtent({ ...series.createCurve(MIN_CHART_WIDTH), targets: [] })
   if (series.quantity !== SHARE) return top > base
-  return top - base >= Math.max(NOISE_SHARE, 1 / ((height - BORDER_ROWS) * DOTS_PER_ROW - 1))
+  const dotSteps = (height - BORDER_ROWS) * DOTS_PER_ROW - 1
+  return top - base >= Math.max(NOISE_SHARE, 1 / dotSteps)
 }
 
+/** CPU and memory never stand still. Without this margin, a quiet swarm would always show two flat charts. */
 const NOISE_SHARE = 0.05
 
 type ShownSeries = { readonly series: Series; readonly range: TimeRange }
