@@ -2,8 +2,9 @@ import { parseExactJson } from './exact-json.ts'
 
 export type JsonObject = Readonly<Record<string, unknown>>
 
-export const isJsonObject = (value: unknown): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
+export const isObjectOrArray = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null
+
+export const isJsonObject = (value: unknown): value is JsonObject => isObjectOrArray(value) && !Array.isArray(value)
 
 /** Parses JSON. Returns `null` if the text is not JSON. */
 export function parseJsonOrNull(text: string): unknown {

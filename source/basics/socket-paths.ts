@@ -1,3 +1,4 @@
+import { connect } from 'node:net'
 import { join } from 'node:path'
 
 /** The longest path of a unix socket. The system silently truncates longer ones. Source: `sun_path` in sys/un.h */
@@ -15,4 +16,12 @@ export function chooseSocketFolderPrefix(temporaryFolder: string, socketNames: r
   const prefix = join(temporaryFolder, 'swarmtop-')
   const fits = (name: string): boolean => Buffer.byteLength(`${prefix}XXXXXX/${name}`) <= PORTABLE_PATH_BYTES
   return socketNames.every(fits) ? prefix : '/tmp/swarmtop-'
+}
+
+/** Whether a program listens on this unix socket. */
+export function isSocketInUse(path: string): Promise<boolean> {
+  return new Promise(resolve => {
+    const socket = connect({ path }, () => socket.destroy())
+    socket.on('error', () => {}).once('close', hasFailed => resolve(!hasFailed))
+  })
 }

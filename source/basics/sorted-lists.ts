@@ -115,6 +115,17 @@ function findPosition<Item>(list: readonly Item[], item: Item, start: number, id
   return low
 }
 
+/** Returns the largest number up to `max` that passes, or 0. All numbers below one that passes must pass. */
+export function findLargestPassing(max: number, passes: (count: number) => boolean): number {
+  let [low, high] = [0, max]
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2)
+    if (passes(middle)) low = middle
+    else high = middle - 1
+  }
+  return low
+}
+
 /** The items of a list by a key. Each group is sorted by ID and has at least one item. */
 export type Groups<Item> = ReadonlyMap<string, readonly Item[]>
 

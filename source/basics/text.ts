@@ -1,3 +1,5 @@
+import leven from 'leven'
+
 /**
  * Compares texts as the docker CLI does: digits as numbers, so that `web.2` comes before `web.10`, and all other
  * characters by their bytes. If two numbers are equal, the one with fewer leading zeros comes first. Negative if `a`
@@ -64,7 +66,7 @@ export function findClosestWord(word: string, words: readonly string[]): string 
   let found: string | null = null
   let limit = Math.min(3, Math.ceil(word.length / 2) + 1)
   for (const candidate of words) {
-    const distance = editDistance(word.toLowerCase(), candidate.toLowerCase())
+    const distance = countTypos(word.toLowerCase(), candidate.toLowerCase())
     if (distance < limit) {
       found = candidate
       limit = distance
@@ -73,30 +75,13 @@ export function findClosestWord(word: string, words: readonly string[]): string 
   return found
 }
 
-/**
- * Counts the letters to add, remove, change or swap with their neighbour. Infinity if the lengths differ by more than
- * two.
- */
-function editDistance(one: string, other: string): number {
-  if (Math.abs(one.length - other.length) > 2) return Number.POSITIVE_INFINITY
-  const rows: number[][] = [Array.from({ length: other.length + 1 }, (_, column) => column)]
-  const at = (row: number, column: number) => rows[row]?.[column] ?? Number.POSITIVE_INFINITY
-  for (let row = 1; row <= one.length; row++) {
-    const distances = [row]
-    rows.push(distances)
-    for (let column = 1; column <= other.length; column++) {
-      const isSame = one[row - 1] === other[column - 1]
-      const isSwapped = one[row - 1] === other[column - 2] && one[row - 2] === other[column - 1]
-      distances[column] = Math.min(
-        at(row - 1, column) + 1,
-        at(row, column - 1) + 1,
-        at(row - 1, column - 1) + (isSame ? 0 : 1),
-        isSwapped ? at(row - 2, column - 2) + 1 : Number.POSITIVE_INFINITY,
-      )
-    }
-  }
-  return at(one.length, other.length)
+/** Counts the letters to add, remove or change. A swap takes two edits, but it is the likeliest error and counts least. */
+function countTypos(one: string, other: string): number {
+  const edits = leven(one, other)
+  return edits === 2 && sortLetters(one) === sortLetters(other) ? 0.5 : edits
 }
+
+const sortLetters = (word: string): string => [...word].toSorted().join('')
 
 /** Returns `Running` for `RUNNING` and `running`, as the docker CLI shows each state. */
 export const capitalise = (word: string): string => word.slice(0, 1).toUpperCase() + word.slice(1).toLowerCase()

@@ -1,10 +1,10 @@
 import { createReadStream } from 'node:fs'
 import { basename } from 'node:path'
+import { buffer } from 'node:stream/consumers'
 import { isId } from '../basics/objects.ts'
 import { suggestWord } from '../basics/text.ts'
 import { type BufferedPipe, openBufferedPipe } from '../files/buffered-pipe.ts'
-import { detectEncoding } from '../files/decode-text.ts'
-import { readTextFile } from '../files/read-text-file.ts'
+import { decodeText, readTextFile } from '../files/read-text-file.ts'
 import { showFileProgress } from '../process/file-progress.ts'
 import { SCENARIO_NAMES } from '../simulator/scenarios/names.ts'
 import type { Simulator } from '../simulator/simulator.ts'
@@ -80,8 +80,9 @@ export function isScenarioFile(name: string): boolean {
  */
 async function detectKind(file: string, pipe: BufferedPipe | null): Promise<Kind> {
   if (/\.(?:jsonl|gz)$/.test(file)) return 'recording'
-  const start = await readStart(pipe?.read(START_BYTES) ?? file).catch(() => Buffer.alloc(0))
-  const text = new TextDecoder(detectEncoding(start)).decode(start).trimStart()
+  const firstBytes = pipe?.read(START_BYTES) ?? createReadStream(file, { end: START_BYTES - 1 })
+  const start = await buffer(firstBytes).catch(() => Buffer.alloc(0))
+  const text = decodeText(start).trimStart()
   if ((start[0] === 0x1f && start[1] === 0x8b) || /^\{"kind":\s*"header"/.test(text)) return 'recording'
   return /\.ya?ml$/.test(file) || text === '' || SCENARIO_START.test(text) ? 'scenario' : 'neither'
 }
@@ -89,13 +90,6 @@ async function detectKind(file: string, pipe: BufferedPipe | null): Promise<Kind
 const SCENARIO_START = /^(?:#|%|---|\{|["']?[\w-]+["']?\s*:(?:\s|$))/
 
 const START_BYTES = 64
-
-async function readStart(source: string | AsyncIterable<Buffer>): Promise<Buffer> {
-  const chunks: Buffer[] = []
-  const bytes = typeof source === 'string' ? createReadStream(source, { end: START_BYTES - 1 }) : source
-  for await (const chunk of bytes) chunks.push(chunk)
-  return Buffer.concat(chunks)
-}
 
 async function startFromScenario(scenario: Scenario): Promise<SimulationStart> {
   const [{ buildWorld }, { createSimulator }] = await Promise.all([

@@ -1,4 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http'
+import pMap from 'p-map'
 import { type Clock, sleep, withTimeout } from '../basics/clock.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { isJsonObject } from '../basics/objects.ts'
@@ -43,16 +44,13 @@ export class NetworkReader {
     const outdated = ids.filter(
       id => startedAt - (this.#statuses.get(id)?.askedAt ?? Number.NEGATIVE_INFINITY) >= STATUS_MAX_AGE_MS,
     )
-    const remaining = outdated.values()
-    const readRemaining = async () => {
-      for (const id of remaining) {
-        const askedAt = this.#clock.monotonicNow()
-        if (signal.aborted || askedAt - startedAt >= LIST_WAIT_MS) return
-        this.#statuses.set(id, { status: this.#statuses.get(id)?.status ?? null, askedAt })
-        this.#statuses.set(id, { status: await this.#readStatus(id, signal), askedAt })
-      }
+    const read = async (id: string): Promise<void> => {
+      const askedAt = this.#clock.monotonicNow()
+      if (signal.aborted || askedAt - startedAt >= LIST_WAIT_MS) return
+      this.#statuses.set(id, { status: this.#statuses.get(id)?.status ?? null, askedAt })
+      this.#statuses.set(id, { status: await this.#readStatus(id, signal), askedAt })
     }
-    await Promise.all(Array.from({ length: MAX_PARALLEL_CALLS }, readRemaining))
+    await pMap(outdated, read, { concurrency: MAX_PARALLEL_CALLS })
   }
 
   /**

@@ -1,5 +1,6 @@
+import { isUtf8 } from 'node:buffer'
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
 import { formatMemory } from '../basics/amounts.ts'
-import { decodeText } from './decode-text.ts'
 import { explainFileError } from './file-error.ts'
 import { openFile } from './open-file.ts'
 
@@ -11,13 +12,25 @@ type TextFileResult = { readonly ok: true; readonly text: string } | FileReadFai
 /** `source`: the bytes of the file, if it is already open. */
 type ReadOptions = { readonly maxBytes: number; readonly source?: AsyncIterable<Buffer> | undefined }
 
-/** Reads a text file in UTF-8 or UTF-16, with or without a byte-order mark. Every line of the result ends with `\n`. */
+/** Reads a file with `decodeText`, and refuses it if it has bytes that are not text. */
 export async function readTextFile(file: string, options: ReadOptions): Promise<TextFileResult> {
   const read = await readWholeFile(file, options)
   if (!read.ok) return read
-  const decoded = decodeText(read.bytes)
-  return decoded.ok ? decoded : { ok: false, code: '', reason: decoded.reason }
+  const text = decodeText(read.bytes)
+  // Valid UTF-8 may contain the replacement character. Zero bytes come from UTF-16 without its mark.
+  const notText = isUtf8(read.bytes) ? /\0/ : /[\0\ufffd]/
+  const line = text.split('\n').findIndex(line => notText.test(line)) + 1
+  return line === 0 ? { ok: true, text } : { ok: false, code: '', reason: `line ${line} ${NOT_UTF8}` }
 }
+
+/** The end of a sentence about a file or a line. */
+export const NOT_UTF8 = 'is not UTF-8 text; save the file as UTF-8'
+
+/**
+ * Decodes UTF-8, or UTF-16 with its byte-order mark. Every line of the result ends with `\n`. An invalid byte becomes
+ * U+FFFD.
+ */
+export const decodeText = (bytes: Uint8Array): string => legacyHookDecode(bytes).replace(/\r\n?/g, '\n')
 
 /** Reads a file or a pipe. Signals still end the program while a pipe has no data. */
 export async function readWholeFile(

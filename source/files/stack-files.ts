@@ -3,6 +3,7 @@ import { readFile, stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { parse } from 'yaml'
 import { isJsonObject, type JsonObject } from '../basics/objects.ts'
+import { decodeText } from './read-text-file.ts'
 
 /**
  * A hash of stack files and of the files that they name: those of variables, configs and secrets. The docker CLI
@@ -41,15 +42,10 @@ function listNamedFiles(content: Buffer): readonly string[] {
   )
 }
 
-/** Stack files use anchors and merge keys, which `parseYaml` rejects. The docker CLI also reads UTF-16 and lines that end with CR. */
+/** Stack files use anchors and merge keys, which `parseYaml` rejects. */
 function parseOrNull(content: Buffer): unknown {
-  const encoding = content[0] === 0xff ? 'utf-16le' : content[0] === 0xfe ? 'utf-16be' : 'utf-8'
   try {
-    return parse(new TextDecoder(encoding).decode(content).replace(/\r\n?/g, '\n'), {
-      merge: true,
-      uniqueKeys: false,
-      logLevel: 'error',
-    })
+    return parse(decodeText(content), { merge: true, uniqueKeys: false, logLevel: 'error' })
   } catch {
     return null
   }

@@ -10,7 +10,7 @@ import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import { findDataEffectOfNodeChange } from './data/data-effect.ts'
 import type { ValueOperationDefinition } from './definition.ts'
 import { converged, failed } from './progress/progress.ts'
-import type { LabelChange } from './progress/recorded-fields.ts'
+import type { LabelChange } from './progress/recorded-values.ts'
 import { createLabelValue } from './values/label-value.ts'
 
 export type LabelNode = { readonly kind: 'label-node' } & OnNode & LabelChange

@@ -5,7 +5,7 @@ import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.t
 import { info } from './consequences/consequence.ts'
 import type { ValueOperationDefinition } from './definition.ts'
 import { converged, failed } from './progress/progress.ts'
-import type { LabelChange } from './progress/recorded-fields.ts'
+import type { LabelChange } from './progress/recorded-values.ts'
 import { createLabelValue } from './values/label-value.ts'
 
 /** Changes the labels of the service, not those of its containers. */

@@ -11,7 +11,7 @@ import {
   type OperationOf,
   updatesService,
 } from './operation.ts'
-import type { VersionChange } from './progress/recorded-fields.ts'
+import type { VersionChange } from './progress/recorded-values.ts'
 import { formatNamedDetail, type ResultDetail } from './progress/result-detail.ts'
 
 /** Operations that are done one after another, each when the previous one has converged. */

@@ -1,5 +1,5 @@
+import QuickLRU from 'quick-lru'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../basics/clock.ts'
-import { LimitedMap } from '../basics/limited-map.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { MINUTE_MS, SECOND_MS } from '../basics/time-units.ts'
 import type { Engine } from '../engine/engine.ts'
@@ -73,7 +73,7 @@ export function createWorkerPool(
   clock: Clock = SYSTEM_CLOCK,
   startPlanWorker: StartPlanWorker = startWorker,
 ): WorkerPool {
-  const readings = new LimitedMap<number, WatchedReading>(MAX_HOSTS)
+  const readings = new QuickLRU<number, WatchedReading>({ maxSize: MAX_HOSTS })
   let worker: PlanWorker | null = null
   /** The reading that the worker has or is receiving. */
   let sentReading: ApiReading | null = null

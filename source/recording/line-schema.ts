@@ -1,13 +1,8 @@
 import { z } from 'zod'
 import { isJsonObject } from '../basics/objects.ts'
 import { OPERATIONS, type Operation } from '../operations/operation.ts'
-import type {
-  CallRefusal,
-  LabelChange,
-  RecordedTypes,
-  RemovalRefusal,
-  SlotState,
-} from '../operations/progress/recorded-fields.ts'
+import type { RecordedTypes } from '../operations/progress/recorded-fields.ts'
+import type { CallRefusal, LabelChange, RemovalRefusal, SlotState } from '../operations/progress/recorded-values.ts'
 import { RESULT_DETAILS, type ResultDetail } from '../operations/progress/result-detail.ts'
 import type { Fault } from '../operations/questions/question.ts'
 import type { SequenceStop, SequenceTitle } from '../operations/sequence.ts'

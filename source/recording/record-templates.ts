@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
+import QuickLRU from 'quick-lru'
 import { CopyOnWrite } from '../basics/copy-on-write.ts'
-import { LimitedMap } from '../basics/limited-map.ts'
 import { isJsonObject } from '../basics/objects.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
@@ -132,7 +132,7 @@ export class TemplateRecorder {
     const cache: TemplateCache = {
       numbers: new LeftOutNumbers(),
       keyByJson: new Map(),
-      byVersion: new LimitedMap(MAX_VERSIONS),
+      byVersion: new QuickLRU({ maxSize: MAX_VERSIONS }),
     }
     this.#caches = this.#copies.mutableMap(this.#caches).set(serviceId, cache)
     return cache
@@ -170,7 +170,7 @@ class LeftOutNumbers {
   }
 
   #numberOf(path: string, part: unknown): number {
-    const numbers = this.#numbers.get(path) ?? new LimitedMap<string, number>(MAX_VERSIONS)
+    const numbers = this.#numbers.get(path) ?? new QuickLRU<string, number>({ maxSize: MAX_VERSIONS })
     const json = JSON.stringify(part) ?? ''
     const hash = createHash('sha256').update(json).digest('base64')
     const number = numbers.get(hash) ?? Math.max(0, ...numbers.values()) + 1

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { link, lstat, open, readFile, readlink, rename, rm, stat, utimes } from 'node:fs/promises'
 import { hostname } from 'node:os'
+import { isProcessAlive } from '../basics/process-ids.ts'
 import { MINUTE_MS, SECOND_MS } from '../basics/time-units.ts'
 import type { OpenFile } from './segment-chain.ts'
 
@@ -147,7 +148,7 @@ async function findHolder(name: string, found: string): Promise<string | null> {
   const isSameMachine = host === hostname() && namespace === (await pidNamespace())
   if (!isSameMachine) return isExpired ? null : `a swarmtop on ${host}, process ${pid}`
   // Without start times, another process may have the same ID: the lock must also have been renewed.
-  const isHeld = isAlive(pid) && (started === '' ? !isExpired : started === (await readStartTime(pid)))
+  const isHeld = isProcessAlive(pid) && (started === '' ? !isExpired : started === (await readStartTime(pid)))
   return isHeld ? `another swarmtop, process ${pid}` : null
 }
 
@@ -173,15 +174,6 @@ function parseLock(text: string): LockContent {
 
 /** Two containers can have the same host name and the same process IDs. Returns `''` on systems without namespaces. */
 const pidNamespace = (): Promise<string> => readlink('/proc/self/ns/pid').catch(() => '')
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0)
-    return true
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM'
-  }
-}
 
 /**
  * Returns the start time of a process in clock ticks, or `''` if the system has no `/proc`. Process IDs are reused, so

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { TimeSlice } from '../basics/steps.ts'
-import { Utf8Converter } from '../files/utf8-converter.ts'
+import { NOT_UTF8 } from '../files/read-text-file.ts'
 import {
   FORMAT_VERSION,
   type HeaderLine,
@@ -31,7 +31,6 @@ export class SegmentReader {
   unknownLineCount = 0
   readonly #name: string
   readonly #onLine: LineHandler
-  readonly #converter = new Utf8Converter()
   #lineParts: Buffer[] = []
   #lineBytes = 0
   #lineNumber = 0
@@ -62,8 +61,7 @@ export class SegmentReader {
   }
 
   /** Returns false if no more data is needed. */
-  async add(chunk: Buffer): Promise<boolean> {
-    const bytes = this.#converter.add(chunk)
+  async add(bytes: Buffer): Promise<boolean> {
     let start = 0
     for (let end = bytes.indexOf(NEWLINE); end >= 0; end = bytes.indexOf(NEWLINE, start)) {
       this.#lineParts.push(bytes.subarray(start, end))
@@ -82,7 +80,6 @@ export class SegmentReader {
 
   /** Reads the text after the last line end. It is incomplete unless it is valid. */
   async end(isCut: boolean): Promise<SegmentResult> {
-    this.#lineParts.push(this.#converter.end())
     const lastText = this.#joinLine()
     if (this.#isSkipping) return { hasHeader: false, notices: [] }
     const isIncomplete = lastText !== '' && parseLine(lastText).kind === 'wrong'
@@ -103,7 +100,7 @@ export class SegmentReader {
     if (/^\s*$/.test(text)) return
     const read = parseLine(text)
     if (!this.hasHeader && (read.kind !== 'line' || read.line.kind !== 'header'))
-      this.#refusal = explainNotRecording(this.#name)
+      this.#refusal = this.#hasInvalidUtf8 ? explainNotText(this.#name) : explainNotRecording(this.#name)
     else if (read.kind === 'line') {
       if (this.#hasInvalidUtf8) this.#firstInvalidUtf8 ??= this.#lineNumber
       if (read.isPartial && !this.#hasInvalidUtf8) this.unknownLineCount += 1
@@ -153,10 +150,10 @@ export class SegmentReader {
   #joinLine(): string {
     const [first = Buffer.alloc(0), ...others] = this.#lineParts
     const bytes = others.length === 0 ? first : Buffer.concat(this.#lineParts)
-    const text = bytes.toString('utf8')
+    const text = UTF8.decode(bytes)
     this.#dropLine()
     this.#hasInvalidUtf8 = text.includes('\ufffd') && !isUtf8(bytes)
-    return text.startsWith('\ufeff') ? text.slice(1) : text
+    return text
   }
 
   #dropLine(): void {
@@ -175,7 +172,7 @@ export class SegmentReader {
     }
     if (this.#firstInvalidUtf8 !== null && this.hasHeader) {
       const place = `${this.#name}:${this.#firstInvalidUtf8}`
-      notices.push(`${place}: some characters are lost, because this line is not UTF-8 text; save the file as UTF-8`)
+      notices.push(`${place}: some characters are lost, because this line ${NOT_UTF8}`)
     }
     if (isIncomplete && this.hasHeader) notices.push(`${this.#name}: skipped the last line, which is incomplete`)
     if (this.#refusal !== null) notices.push(this.#refusal)
@@ -185,10 +182,15 @@ export class SegmentReader {
 
 const NEWLINE = 0x0a
 
+/** Removes a byte-order mark at the start of each line, as joined files have them. */
+const UTF8 = new TextDecoder()
+
 const MAX_LINE_BYTES = 256 * 1024 * 1024
 
 const explainNotRecording = (name: string): string =>
   `${name} is not a recording: it doesn't start like a file written by --record`
+
+const explainNotText = (name: string): string => `${name} is not a recording, or it ${NOT_UTF8}`
 
 const explainNotDecompressed = (name: string): string => `${name} is not a recording: it can't be decompressed`
 

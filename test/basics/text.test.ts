@@ -11,6 +11,12 @@ test('finds the word that was probably meant', () => {
   assert.deepEqual(meant, ['memory', 'memory', 'cpus', 'role', 'name', 'max-per-node'])
 })
 
+test('a swap of two letters is closer than any other edit', () => {
+  assert.equal(findClosestWord('sotp', ['top', 'sort', 'stop']), 'stop')
+  assert.equal(findClosestWord('puase', ['pulse', 'pause']), 'pause')
+  assert.equal(findClosestWord('sp', ['ls', 'ps']), 'ps')
+})
+
 test('finds nothing for a word that is too different', () => {
   for (const word of ['', 'x', 'disk', 'replicas', 'max']) assert.equal(findClosestWord(word, WORDS), null, word)
 })

@@ -88,7 +88,7 @@ test('more than 500 objects with events between two readings are not collected',
   assert.deepEqual([collect(500), collect(501)], [500, undefined])
 })
 
-test('a service with endless deploys keeps 1,000 versions, and no value gets the number of another', () => {
+test('a service with endless deploys keeps its last 1,000 versions, and no value gets the number of another', () => {
   let [templates, lastKey] = [NO_TEMPLATES, undefined]
   const deploy = (build: number) => {
     const recorder = new TemplateRecorder(templates)
@@ -97,11 +97,11 @@ test('a service with endless deploys keeps 1,000 versions, and no value gets the
     templates = recorder.finish(() => true).templates
     return lastKey
   }
-  const keys = range(1100).map(deploy)
+  const keys = range(2100).map(deploy)
   const { byVersion, keyByJson } = templates.caches.get('api')
   const sizes = [new Set(keys).size, byVersion.size, keyByJson.size, Object.keys(templates.specs).length]
-  assert.deepEqual(sizes, [1100, 1000, 1, 1])
-  assert.deepEqual([keys.includes(deploy(100)), keys.includes(deploy(99))], [true, false])
+  assert.deepEqual(sizes, [2100, 1000, 1, 1])
+  assert.deepEqual([keys.includes(deploy(1100)), keys.includes(deploy(99))], [true, false])
 })
 
 for (const [cause, isDiskHanging] of [
@@ -161,8 +161,8 @@ test('former managers keep no reading, and 1,000 of them keep their address', as
 
 test('plans keep the readings of the last seven hosts', () => {
   const workers = createWorkerPool()
-  for (const host of range(8)) workers.setReading(host, wellReading)
-  assert.deepEqual([workers.readingOf(0), workers.readingOf(1)], [undefined, wellReading])
+  for (const host of range(14)) workers.setReading(host, wellReading)
+  assert.deepEqual([workers.readingOf(6), workers.readingOf(7)], [undefined, wellReading])
 })
 
 test('only a heap that began small keeps little room for garbage', () => {

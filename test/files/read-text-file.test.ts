@@ -12,12 +12,10 @@ for (const [name, bytes, expected] of [
   ['UTF-8', Buffer.from(TEXT), TEXT],
   ['UTF-8 with a byte-order mark', Buffer.from(`\ufeff${TEXT}`), TEXT],
   ['UTF-16, little endian', Buffer.from(`\ufeff${TEXT}`, 'utf16le'), TEXT],
-  ['UTF-16, little endian, without a mark', Buffer.from(TEXT, 'utf16le'), TEXT],
   ['UTF-16, big endian', Buffer.concat([Buffer.of(0xfe, 0xff), BIG_ENDIAN]), TEXT],
-  ['UTF-16, big endian, without a mark', BIG_ENDIAN, TEXT],
   ['Windows line breaks', Buffer.from(TEXT.replaceAll('\n', '\r\n')), TEXT],
   ['old Mac line breaks', Buffer.from(TEXT.replaceAll('\n', '\r')), TEXT],
-  ['comments in another encoding', Buffer.from('# é\na: 1 # é\n', 'latin1'), '# \ufffd\na: 1 # \ufffd\n'],
+  ['a replacement character', Buffer.from('a: \ufffd'), 'a: \ufffd'],
   ['an empty file', Buffer.alloc(0), ''],
 ] as const) {
   test(`reads ${name}`, async () => {
@@ -25,29 +23,16 @@ for (const [name, bytes, expected] of [
   })
 }
 
+const notUtf8 = line => `line ${line} is not UTF-8 text; save the file as UTF-8`
 const LATIN_1_LATER = Buffer.concat([Buffer.from('a: é\nb: '), Buffer.from('é', 'latin1')])
 
 for (const [name, bytes, reason] of [
-  [
-    'Latin-1',
-    Buffer.from(TEXT, 'latin1'),
-    'line 1 is not UTF-8 but probably Latin-1 or Windows-1252; save the file as UTF-8',
-  ],
-  [
-    'Latin-1 on a later line',
-    LATIN_1_LATER,
-    'line 2 is not UTF-8 but probably Latin-1 or Windows-1252; save the file as UTF-8',
-  ],
-  [
-    'Latin-1 after a # that does not start a comment',
-    Buffer.from('a: "x # é"', 'latin1'),
-    'line 1 is not UTF-8 but probably Latin-1 or Windows-1252; save the file as UTF-8',
-  ],
-  [
-    'half a character',
-    Buffer.concat([Buffer.from(`\ufeff${TEXT}`, 'utf16le'), Buffer.of(0)]),
-    'line 3 is damaged UTF-16; save the file as UTF-8',
-  ],
+  ['Latin-1', Buffer.from(TEXT, 'latin1'), notUtf8(1)],
+  ['Latin-1 on a later line', LATIN_1_LATER, notUtf8(2)],
+  ['Latin-1 in a comment', Buffer.from('a: 1\r\n# é', 'latin1'), notUtf8(2)],
+  ['UTF-16 without a mark', Buffer.from('a: 1', 'utf16le'), notUtf8(1)],
+  ['UTF-16 without a mark, big endian', BIG_ENDIAN, notUtf8(1)],
+  ['half a character', Buffer.concat([Buffer.from(`\ufeff${TEXT}`, 'utf16le'), Buffer.of(0)]), notUtf8(3)],
   ['a file above the limit', Buffer.alloc(1025, 'a'), 'the file is larger than 1 KiB'],
 ] as const) {
   test(`explains the error for ${name}`, async () => {

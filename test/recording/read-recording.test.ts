@@ -106,10 +106,7 @@ test('recordings that other programs have saved again are read completely', asyn
     'with a byte-order mark': Buffer.from(`\ufeff${TEXT}`),
     'two joined files with marks': Buffer.from(`\ufeff${TEXT}\ufeff${TEXT}`),
     'with blank lines': Buffer.from(`\n  \n${TEXT}\n\n`),
-    'with CR alone': Buffer.from(TEXT.replaceAll('\n', '\r')),
-    'UTF-16 of PowerShell': Buffer.from(`\ufeff${windows}`, 'utf16le'),
-    'UTF-16, big endian, no mark': Buffer.from(TEXT, 'utf16le').swap16(),
-    'UTF-16, compressed': gzipSync(Buffer.from(`\ufeff${windows}`, 'utf16le')),
+    'with CRLF': Buffer.from(windows),
   }
   const path = folderWith(context, saved)
   for (const name of Object.keys(saved)) {
@@ -307,6 +304,7 @@ test('files that are not recordings are refused', async context => {
     long: 'x'.repeat(1_000_000),
     binary: new Uint8Array(100_000).map((_, index) => (index * 7919) % 251),
     packed: gzipSync('Dear diary,\n'),
+    utf16: Buffer.from(`\ufeff${TEXT}`, 'utf16le'),
     scrap: new Uint8Array([0x1f, 0x8b, 1, 2, 3]),
   })
   mkdirSync(path('folder'))
@@ -320,8 +318,9 @@ test('files that are not recordings are refused', async context => {
   assert.equal(await readError('folder'), "Can't read folder: it is a folder")
   assert.equal(await readError('empty'), 'empty is not a recording yet: it has no data')
   assert.equal(await readError('scrap'), 'scrap is not a recording yet: it has no data')
-  for (const name of ['text', 'json', 'long', 'binary', 'packed'])
-    assert.equal(await readError(name), `${name} ${notRecording}`)
+  for (const name of ['text', 'json', 'long', 'packed']) assert.equal(await readError(name), `${name} ${notRecording}`)
+  for (const name of ['binary', 'utf16'])
+    assert.equal(await readError(name), `${name} is not a recording, or it is not UTF-8 text; save the file as UTF-8`)
 })
 
 test('a segment without a header is skipped with a notice', async context => {

@@ -1,7 +1,7 @@
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
+import QuickLRU from 'quick-lru'
 import type { Clock } from '../../basics/clock.ts'
-import { LimitedMap } from '../../basics/limited-map.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 import type { Engine, LogStart } from '../../engine/engine.ts'
@@ -61,9 +61,9 @@ class LogSubscription {
   readonly #dispatch: Dispatch
   readonly #streams = new Map<string, OpenStream>()
   /** Of the sources that are not followed at present. They may return. */
-  readonly #idleDeduplicators = new LimitedMap<string, LogDeduplicator>(MAX_IDLE_SOURCES)
+  readonly #idleDeduplicators = new QuickLRU<string, LogDeduplicator>({ maxSize: MAX_IDLE_SOURCES })
   readonly #merger = new LogMerger()
-  readonly #origins = new LimitedMap<string, true>(MAX_ORIGINS)
+  readonly #origins = new QuickLRU<string, true>({ maxSize: MAX_ORIGINS })
   #engine: Engine | null = null
   #timer: { readonly cancel: () => void } | null = null
   #lastDispatchAt = Number.NEGATIVE_INFINITY

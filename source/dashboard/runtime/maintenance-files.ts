@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { readdir, rename, rm } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
+import { isProcessAlive } from '../../basics/process-ids.ts'
 import { explainFileError } from '../../files/file-error.ts'
 import { readTextFile } from '../../files/read-text-file.ts'
 import { replaceFile } from '../../files/write-file.ts'
@@ -119,14 +120,6 @@ async function readOrNull(file: string): Promise<string | { readonly problem: st
  */
 function formatSession({ pid, host }: MaintenanceSession): string {
   const { pid: own, host: here } = ownSession()
-  if (host !== here || pid === own || !isAlive(pid)) return ''
+  if (host !== here || pid === own || !isProcessAlive(pid)) return ''
   return `Another session here (process ${pid})`
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    return process.kill(pid, 0)
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM'
-  }
 }

@@ -1,3 +1,5 @@
+import { findLargestPassing } from '../../basics/sorted-lists.ts'
+
 /**
  * The display time at one time of the recorder's clock, both in milliseconds since 1970.
  * `pace`: how many seconds of display time pass per second after this point.
@@ -85,12 +87,5 @@ function timeAfter(point: ClockPoint, next: ClockPoint | undefined, at: number):
 }
 
 /** The index of the last point at or before this time; -1 if there is none. */
-function findPointIndex(clock: DisplayClock, at: number): number {
-  let [low, high] = [0, clock.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((clock[middle]?.at ?? at) <= at) low = middle + 1
-    else high = middle
-  }
-  return low - 1
-}
+const findPointIndex = (clock: DisplayClock, at: number): number =>
+  findLargestPassing(clock.length, count => (clock[count - 1]?.at ?? at) <= at) - 1

@@ -7,8 +7,7 @@ import { setImmediate } from 'node:timers/promises'
 import { EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND } from '../../basics/exit-codes.ts'
 import { type HostLogin, logInOnTerminal } from '../../connections/log-in.ts'
 import { stopProcess } from '../../engine/stop-process.ts'
-import { decodeText } from '../../files/decode-text.ts'
-import { readWholeFile } from '../../files/read-text-file.ts'
+import { decodeText, readWholeFile } from '../../files/read-text-file.ts'
 import type { OpenedFile, SavedFile, Shell, TerminalPort } from '../runtime/terminal-port.ts'
 
 /** Releases the terminal while `run` is pending, and restores the dashboard afterwards, also after an error. */
@@ -191,16 +190,11 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
   }
 }
 
-/** A file in an unknown encoding is read as far as possible, so that the edit is not lost. */
+/** Invalid bytes are no error here, so that the edit is not lost. The check of the edited spec refuses them. */
 async function readSavedFile(path: string, exitCode: number | null): Promise<SavedFile | string> {
   const read = await readWholeFile(path, { maxBytes: MAX_SAVED_BYTES })
   if (!read.ok) return `Can't read the edited file: ${read.reason}`
-  const decoded = decodeText(read.bytes)
-  return {
-    text: decoded.ok ? decoded.text : read.bytes.toString().replaceAll('\r\n', '\n'),
-    bytes: read.bytes,
-    hasFailed: exitCode !== 0,
-  }
+  return { text: decodeText(read.bytes), bytes: read.bytes, hasFailed: exitCode !== 0 }
 }
 
 /** Far more than Swarm stores for a service. */

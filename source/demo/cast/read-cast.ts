@@ -4,7 +4,7 @@ import { isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/obj
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { DAY_SECONDS, SECOND_MS } from '../../basics/time-units.ts'
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
-import { Utf8Converter } from '../../files/utf8-converter.ts'
+import { NOT_UTF8 } from '../../files/read-text-file.ts'
 import { RenderFailed } from '../render-failed.ts'
 import { type CastEvent, isLastOutput } from './cast.ts'
 
@@ -161,14 +161,20 @@ type Line = { readonly text: string; readonly number: number; readonly hasLineEn
 
 /** Yields the lines that are not blank, without a byte-order mark. */
 async function* readLines(file: string, bytes: AsyncIterable<Buffer>): AsyncGenerator<Line> {
-  const converter = new Utf8Converter()
-  const decoder = new TextDecoder()
+  const decoder = new TextDecoder('utf-8', { fatal: true })
+  const decode = (chunk: Buffer): string => {
+    try {
+      return decoder.decode(chunk, { stream: true })
+    } catch {
+      throw new RenderFailed(`${file} ${NOT_UTF8}`)
+    }
+  }
   let [rest, number, byteCount] = ['', 0, 0]
   for await (const chunk of bytes) {
     byteCount += chunk.length
     if (byteCount > MAX_FILE_BYTES)
       throw new RenderFailed(`${file} is larger than ${formatMemory(MAX_FILE_BYTES)}: choose its first part with --to`)
-    const [first = '', ...others] = decoder.decode(converter.add(chunk), { stream: true }).split('\n')
+    const [first = '', ...others] = decode(chunk).split('\n')
     const texts = [rest + first, ...others]
     rest = texts.pop() ?? ''
     for (const text of texts) {
@@ -180,8 +186,7 @@ async function* readLines(file: string, bytes: AsyncIterable<Buffer>): AsyncGene
         `${file}:${number + 1}: This line is longer than ${formatMemory(MAX_LINE_LENGTH)}: remove it`,
       )
   }
-  const text = rest + decoder.decode(converter.end())
-  if (text.trim() !== '') yield { text, number: number + 1, hasLineEnd: false }
+  if (rest.trim() !== '') yield { text: rest, number: number + 1, hasLineEnd: false }
 }
 
 const MAX_FILE_BYTES = 256 * 2 ** 20

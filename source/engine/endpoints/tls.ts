@@ -3,8 +3,7 @@ import { isIP } from 'node:net'
 import { join } from 'node:path'
 import type { SecureContext } from 'node:tls'
 import { memoize } from '../../basics/memoize.ts'
-import { decodeText } from '../../files/decode-text.ts'
-import { readWholeFile } from '../../files/read-text-file.ts'
+import { decodeText, readWholeFile } from '../../files/read-text-file.ts'
 import { configurationFailed, type EngineResult, okResult } from '../engine.ts'
 import type { TlsMaterial } from './endpoint.ts'
 
@@ -46,11 +45,8 @@ function checkCertificate(pem: string, name: string): void {
 
 async function readPem(directory: string, name: string): Promise<string | null> {
   const read = await readWholeFile(join(directory, name), { maxBytes: MAX_PEM_BYTES })
-  if (read.ok) {
-    const decoded = decodeText(read.bytes)
-    // Comments between the certificates may have an older encoding.
-    return decoded.ok ? decoded.text : read.bytes.toString('latin1')
-  }
+  // Comments between the certificates may have an older encoding, so invalid bytes are no error.
+  if (read.ok) return decodeText(read.bytes)
   if (read.code === 'ENOENT' || read.code === 'ENOTDIR') return null
   throw new Error(`${name}: ${read.reason}`)
 }

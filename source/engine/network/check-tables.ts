@@ -1,3 +1,4 @@
+import pMap from 'p-map'
 import { sleep } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { formatCount } from '../../basics/text.ts'
@@ -140,9 +141,5 @@ async function forEachNode(
   signal: AbortSignal,
   work: (node: NetworkNode) => Promise<void>,
 ): Promise<void> {
-  const remaining = nodes.values()
-  const workOnRemaining = async (): Promise<void> => {
-    for (const node of remaining) if (!signal.aborted) await work(node)
-  }
-  await Promise.all(Array.from({ length: PARALLEL_NODES }, workOnRemaining))
+  await pMap(nodes, node => (signal.aborted ? undefined : work(node)), { concurrency: PARALLEL_NODES })
 }

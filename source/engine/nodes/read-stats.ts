@@ -1,3 +1,4 @@
+import pMap from 'p-map'
 import { type Clock, sleep } from '../../basics/clock.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { type ApiCpuStats, type ApiStats, calculateUsage, readSystemTime, type Usage } from '../../swarm/nodes/usage.ts'
@@ -48,18 +49,15 @@ export function createStatsReader(client: EngineClient, clock: Clock, { isShared
     signal: AbortSignal,
   ): Promise<EngineResult<ReadonlyMap<string, Usage>>> => {
     const measured = new Map<string, Measurement>()
-    const waiting = tasks.values()
     const failures: (EngineResult<never> & { readonly ok: false })[] = []
-    const measureWaiting = async () => {
-      for (const { containerId } of waiting) {
-        const result = await measure(containerId, signal)
-        if (result.ok) measured.set(containerId, result.value)
-        // The engine refuses the call for a container that has just stopped.
-        else if (result.problem.kind !== 'http' || ![404, 409].includes(result.problem.status)) failures.push(result)
-        if (failures.length > 0) return
-      }
+    const measureTask = async ({ containerId }: TaskContainer): Promise<void> => {
+      if (failures.length > 0) return
+      const result = await measure(containerId, signal)
+      if (result.ok) measured.set(containerId, result.value)
+      // The engine refuses the call for a container that has just stopped.
+      else if (result.problem.kind !== 'http' || ![404, 409].includes(result.problem.status)) failures.push(result)
     }
-    await Promise.all(Array.from({ length: isShared ? 1 : PARALLEL_CALLS }, measureWaiting))
+    await pMap(tasks, measureTask, { concurrency: isShared ? 1 : PARALLEL_CALLS })
     earlier = measured
     // A partial result has no notice, and would repeat an endless answer every few seconds.
     const failure = failures.find(({ problem }) => problem.kind === 'over-limit' || measured.size === 0)

@@ -1,3 +1,4 @@
+import pMap from 'p-map'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import type { PullStatus } from '../../swarm/cluster/inventory.ts'
@@ -15,7 +16,6 @@ export async function askRegistries(
   clock: Clock,
   onChecked: (image: string, status: PullStatus) => void,
 ): Promise<void> {
-  const remaining = images.values()
   /** Each further request to a registry that does not answer would take as long. */
   const failures = new Map<string, RegistryAnswer>()
   const ask = async (image: string): Promise<RegistryAnswer> =>
@@ -23,15 +23,13 @@ export async function askRegistries(
     readRegistryAnswer(
       await withTimeout(clock, LIMITS.callsMs.imageLookup, signal => askRegistry(normaliseImage(image), '', signal)),
     )
-  const checkRemaining = async (): Promise<void> => {
-    for (const image of remaining) {
-      // Any other text could make the path lead to another endpoint.
-      const answer = isImageReference(image) ? await ask(image) : null
-      if (answer?.kind === 'failed' && answer.isUnreachable) failures.set(registryOf(image), answer)
-      onChecked(image, answer === null ? 'unknown' : toPullStatus(answer))
-    }
+  const check = async (image: string): Promise<void> => {
+    // Any other text could make the path lead to another endpoint.
+    const answer = isImageReference(image) ? await ask(image) : null
+    if (answer?.kind === 'failed' && answer.isUnreachable) failures.set(registryOf(image), answer)
+    onChecked(image, answer === null ? 'unknown' : toPullStatus(answer))
   }
-  await Promise.all(Array.from({ length: PARALLEL_IMAGES }, checkRemaining))
+  await pMap(images, check, { concurrency: PARALLEL_IMAGES })
 }
 
 /** Other failures, such as a rate limit or a proxy in front of the engine, say nothing about a pull. */

@@ -1,12 +1,11 @@
 import { mkdtempSync } from 'node:fs'
-import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { type Clock, elapsedNow } from '../../basics/clock.ts'
 import { EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
 import { LIMITS } from '../../basics/limits.ts'
-import { chooseSocketFolderPrefix } from '../../basics/socket-paths.ts'
+import { chooseSocketFolderPrefix, isSocketInUse } from '../../basics/socket-paths.ts'
 import type { SshEndpoint } from '../endpoints/endpoint.ts'
 import { killPidOnExit, removeSocketOnExit } from '../watchdog.ts'
 import {
@@ -82,10 +81,7 @@ export class SshMaster {
   }
 
   isListening(): Promise<boolean> {
-    return new Promise(resolve => {
-      const socket = connect({ path: this.#path }, () => socket.destroy())
-      socket.on('error', () => {}).once('close', hasFailed => resolve(!hasFailed))
-    })
+    return isSocketInUse(this.#path)
   }
 
   /** Registers a connection that uses `endpoint`. */

@@ -3,7 +3,7 @@ import type { ApiNode } from '../../swarm/api/node.ts'
 import type { ApiService } from '../../swarm/api/service.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
-import type { CallRefusal } from '../progress/recorded-fields.ts'
+import type { CallRefusal } from '../progress/recorded-values.ts'
 import type { ResultDetail } from '../progress/result-detail.ts'
 
 /** The next step of an operation. `path` has no API version. `query` never contains a part of a spec. */

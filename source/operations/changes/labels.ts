@@ -3,7 +3,7 @@ import { getField } from '../../basics/objects.ts'
 import type { ShellWord } from '../../basics/shell-command.ts'
 import { hasSecretPart, maskSetting } from '../../swarm/masking/mask-text.ts'
 import { type Consequence, effect } from '../consequences/consequence.ts'
-import type { LabelChange } from '../progress/recorded-fields.ts'
+import type { LabelChange } from '../progress/recorded-values.ts'
 
 type Labels = Readonly<Record<string, string>>
 

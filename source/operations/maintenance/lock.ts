@@ -2,7 +2,7 @@ import { parseTime } from '../../basics/durations.ts'
 import type { Cluster, ClusterNode, QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { NODE_AVAILABILITIES, type NodeAvailability } from '../../swarm/rules/node-spec.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
-import type { LabelChange } from '../progress/recorded-fields.ts'
+import type { LabelChange } from '../progress/recorded-values.ts'
 import { type Risk, warning } from '../risks/risk.ts'
 import type { MaintainedNode, Maintenance } from './maintenance.ts'
 

@@ -18,7 +18,7 @@ import { stemOf } from '../secrets/secret-versions.ts'
 import type { SequenceStop } from '../sequence.ts'
 import { followDrain } from './follow-drain.ts'
 import { mayPauseBeHarmless, mayUpdateBegin } from './follow-update.ts'
-import type { VersionChange } from './recorded-fields.ts'
+import type { VersionChange } from './recorded-values.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { findUserSpec } from './review-failure.ts'
 

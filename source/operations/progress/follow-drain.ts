@@ -15,7 +15,7 @@ import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findExpelled, findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { type FinishedService, findNewFailure, listMovedServices } from './finished-services.ts'
 import { converged, failed, type Progress, type ProgressWait, running, type WatchedOperation } from './progress.ts'
-import type { SlotState } from './recorded-fields.ts'
+import type { SlotState } from './recorded-values.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { describeSlot, formatSlotState } from './slot-state.ts'
 

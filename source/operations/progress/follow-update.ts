@@ -10,7 +10,7 @@ import type { UpdateState } from '../../swarm/rules/update-states.ts'
 import type { Service, ServiceUpdateStatus } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { converged, failed, type Progress, running, type WatchedOperation, waitForSlotState } from './progress.ts'
-import type { SlotState } from './recorded-fields.ts'
+import type { SlotState } from './recorded-values.ts'
 import { formatReplaced } from './result-detail.ts'
 import { describeSlot, findPlainCause } from './slot-state.ts'
 

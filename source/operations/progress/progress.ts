@@ -3,7 +3,7 @@ import { formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { countDownSteady, STEADY_MS, type SteadyTime } from '../../swarm/cluster/stability.ts'
-import type { SlotState } from './recorded-fields.ts'
+import type { SlotState } from './recorded-values.ts'
 import { formatResultDetail, type ResultDetail } from './result-detail.ts'
 import { formatSlotState } from './slot-state.ts'
 

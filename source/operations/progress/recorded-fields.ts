@@ -1,15 +1,21 @@
 import type { NameCount } from '../../basics/name-lists.ts'
-import type { DownReason, UpdateStop } from '../../swarm/cluster/cluster.ts'
+import type { UpdateStop } from '../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { NodeImage } from '../../swarm/nodes/unused-images.ts'
 import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
-import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
-import type { TaskState } from '../../swarm/rules/task-states.ts'
 import type { ImageResolution } from '../changes/image-resolution.ts'
+import type {
+  CallRefusal,
+  LabelChange,
+  RemovalRefusal,
+  ScaledService,
+  SlotState,
+  VersionChange,
+} from './recorded-values.ts'
 
 /**
- * The types of the fields of operations and results, each with a word for it. By this word, a recording is checked when
- * it is read, and names are replaced when it is scrubbed.
+ * The words that describe a field of an operation or a result, each with the type of such a field. A recording has a
+ * check for each word (`recording/line-schema.ts`), and a way to replace its names (`recording/scrub/scrub-entry.ts`).
  */
 export type RecordedTypes = {
   'node-id': string
@@ -66,54 +72,16 @@ export type RecordedTypes = {
   unrecorded: object
 }
 
-/** Each field of `Data`, apart from its kind, with the word for its type. */
-export type RecordedFields<Data> = {
-  readonly [Name in Exclude<keyof Data, 'kind'>]-?: WordFor<Exclude<Data[Name], undefined>>
-}
-type WordFor<Value> = {
-  [Word in keyof RecordedTypes]: [Value] extends [RecordedTypes[Word]] ? Word : never
-}[keyof RecordedTypes]
-
-/** Versions of a secret or config. They are names, because a new version has no ID while the question is open. */
-export type VersionChange = { readonly kind: SecretKind; readonly from: string; readonly to: string }
-
-/** A service of a stack, with the replicas and labels that it gets. */
-export type ScaledService = {
-  readonly serviceId: string
-  readonly name: string
-  readonly replicas: number
-  readonly labels: LabelChange
-}
-
-export type LabelChange = {
-  readonly set: Readonly<Record<string, string>>
-  readonly unset: readonly string[]
-}
-
 /**
- * Why a slot does not run, or does not run its new task, at the time `at` by the swarm's clock. `node`: the name of the
- * node in `reason`; `''` if there is none.
+ * Describes each field of `Data`, apart from its kind, with a word. The compiler refuses a missing field, and a word
+ * that does not fit the field's type. For `{ kind: 'scale'; name: string; replicas: number }`, this may be
+ * `{ name: 'service', replicas: 'count' }`.
  */
-export type SlotState = {
-  readonly slot: string
-  readonly reason: DownReason | NewTaskState
-  readonly node: string
-  readonly at: number
-  /** The plain reason for the error of a task that waits, if it is known. Scrubbed copies leave it out. */
-  readonly cause?: string
+export type RecordedFields<Data> = {
+  readonly [Name in Exclude<keyof Data, 'kind'>]-?: FittingWord<Exclude<Data[Name], undefined>>
 }
 
-/** Why a call was refused. `text`: the engine's error message. `forbidden`: a proxy in front of the engine blocks it. */
-export type CallRefusal =
-  | { readonly kind: 'refused'; readonly text: string }
-  | { readonly kind: 'forbidden'; readonly problem: EngineProblem }
+type Word = keyof RecordedTypes
 
-/** An object of a stack that was not removed. */
-export type RemovalRefusal = {
-  readonly kind: 'service' | 'secret' | 'config' | 'network'
-  readonly name: string
-  readonly reason: CallRefusal
-}
-
-/** The old task of the slot still runs. */
-type NewTaskState = { readonly kind: 'new-task'; readonly state: TaskState; readonly error: string }
+/** The words whose type can hold `Value`: `'count' | 'integer'` for `number`. The brackets keep a union whole. */
+type FittingWord<Value> = { [One in Word]: [Value] extends [RecordedTypes[One]] ? One : never }[Word]

@@ -5,7 +5,8 @@ import { formatUpdateStop } from '../../swarm/cluster/update-progress.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { formatTolerance, toleranceOf } from '../consequences/tolerance.ts'
 import { explainRefusal } from './explain-refusal.ts'
-import type { CallRefusal, RecordedTypes, SlotState } from './recorded-fields.ts'
+import type { RecordedTypes } from './recorded-fields.ts'
+import type { CallRefusal, SlotState } from './recorded-values.ts'
 import { formatSlotState } from './slot-state.ts'
 
 type FieldWords = Readonly<Record<string, keyof RecordedTypes>>

@@ -6,7 +6,7 @@ import { explainError } from '../../swarm/errors/explain-error.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
-import type { SlotState } from './recorded-fields.ts'
+import type { SlotState } from './recorded-values.ts'
 
 /** `null` for a slot that runs. */
 export function describeSlot({ name, downReason, liveTask }: Slot, cluster: Cluster): SlotState | null {

@@ -3,6 +3,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { memoizeLast } from '../../basics/memoize.ts'
 import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
+import { findLargestPassing } from '../../basics/sorted-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../swarm/cluster/format-obstacle.ts'
@@ -266,7 +267,7 @@ function proposeForAmount(
   pending: PendingService,
 ): readonly Proposal[] {
   const { noun, step, least, format } = AMOUNTS[kind]
-  const fitting = findLargest(Math.floor(wanted / step), count => hasRoomFor(kind, count * step, nodes, pending))
+  const fitting = findLargestPassing(Math.floor(wanted / step), count => hasRoomFor(kind, count * step, nodes, pending))
   const steps = Math.floor(capForManagers(kind, fitting * step, nodes, pending.cluster) / step)
   const flags = [`--reserve-${kind}`, format(steps)]
   const joinsReplicas = mayShareNode(pending)
@@ -328,17 +329,6 @@ function capForManagers(
     if (fits) capped = Math.min(capped, free - findHeadroom(manager.node)[AMOUNTS[kind].need])
   }
   return capped
-}
-
-/** Returns the largest number up to `max` that passes, or 0. All numbers below one that passes must pass. */
-function findLargest(max: number, passes: (count: number) => boolean): number {
-  let [low, high] = [0, max]
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2)
-    if (passes(middle)) low = middle
-    else high = middle - 1
-  }
-  return low
 }
 
 function proposeForGenericResource(

@@ -6,7 +6,7 @@ import { isServiceFailing, judgeUpdate } from '../../swarm/cluster/update-condit
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'
-import type { VersionChange } from '../progress/recorded-fields.ts'
+import type { VersionChange } from '../progress/recorded-values.ts'
 import type { WayBack } from '../sequence.ts'
 import { findOtherHalves } from './certificates.ts'
 import { isFinishedJob } from './replace-versions.ts'

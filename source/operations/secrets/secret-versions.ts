@@ -10,7 +10,7 @@ import {
 import type { Secret } from '../../swarm/snapshot/secret.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Consequence } from '../consequences/consequence.ts'
-import type { VersionChange } from '../progress/recorded-fields.ts'
+import type { VersionChange } from '../progress/recorded-values.ts'
 
 /** The versions of a secret or config. */
 export type SecretVersions = {

@@ -19,7 +19,7 @@ import { explainDataOfRemovedService } from '../data/data-effect.ts'
 import { findDataOfService } from '../data/service-data.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { type Progress, running, type WatchedOperation } from '../progress/progress.ts'
-import type { RemovalRefusal } from '../progress/recorded-fields.ts'
+import type { RemovalRefusal } from '../progress/recorded-values.ts'
 import { explainRemovedTasks, followRemovedTasks } from '../remove-service.ts'
 import { danger } from '../risks/risk.ts'
 

@@ -9,7 +9,7 @@ import { updateService } from '../changes/service-operation.ts'
 import { type Consequence, toStepLine } from '../consequences/consequence.ts'
 import type { DataEffect } from '../data/data-effect.ts'
 import { AWAITING_READING, failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
-import type { LabelChange, ScaledService } from '../progress/recorded-fields.ts'
+import type { LabelChange, ScaledService } from '../progress/recorded-values.ts'
 import { explainDataOfScaled } from '../scale.ts'
 
 /**

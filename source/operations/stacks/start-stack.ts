@@ -22,7 +22,7 @@ import { type Consequence, info, remark, toStepLine } from '../consequences/cons
 import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
-import type { LabelChange, ScaledService } from '../progress/recorded-fields.ts'
+import type { LabelChange, ScaledService } from '../progress/recorded-values.ts'
 import {
   changesReplicas,
   explainLeftAlone,

@@ -17,7 +17,7 @@ import { type Consequence, info, toStepLine } from '../consequences/consequence.
 import { findDataOfService } from '../data/service-data.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { converged, type Progress, type WatchedOperation } from '../progress/progress.ts'
-import type { ScaledService } from '../progress/recorded-fields.ts'
+import type { ScaledService } from '../progress/recorded-values.ts'
 import { followRemovedTasks } from '../remove-service.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 import {

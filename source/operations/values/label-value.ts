@@ -1,6 +1,6 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { hasSecretPart } from '../../swarm/masking/mask-text.ts'
-import type { LabelChange } from '../progress/recorded-fields.ts'
+import type { LabelChange } from '../progress/recorded-values.ts'
 import { acceptValue, type Parsed, rejectValue, type TypedValue } from './typed-value.ts'
 
 type Labels = Readonly<Record<string, string>>

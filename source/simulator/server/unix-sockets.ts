@@ -2,10 +2,9 @@ import { once } from 'node:events'
 import { chmodSync } from 'node:fs'
 import { lstat, mkdir, rm, stat } from 'node:fs/promises'
 import { createServer, type IncomingMessage, type RequestListener } from 'node:http'
-import { connect } from 'node:net'
 import { dirname } from 'node:path'
 import type { Duplex } from 'node:stream'
-import { maxSocketPathBytes } from '../../basics/socket-paths.ts'
+import { isSocketInUse, maxSocketPathBytes } from '../../basics/socket-paths.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 
 /** Creates the sockets of a simulation. */
@@ -121,17 +120,6 @@ function readFileLimit(): number {
 function checkPathLength(path: string): void {
   if (Buffer.byteLength(path) <= maxSocketPathBytes()) return
   throw new ListenError(`The socket path is longer than ${maxSocketPathBytes()} bytes, use a shorter folder: ${path}`)
-}
-
-function isSocketInUse(path: string): Promise<boolean> {
-  return new Promise(resolve => {
-    const socket = connect(path)
-    socket.on('connect', () => {
-      socket.destroy()
-      resolve(true)
-    })
-    socket.on('error', () => resolve(false))
-  })
 }
 
 async function removeStaleSocket(path: string): Promise<void> {

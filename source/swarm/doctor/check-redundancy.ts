@@ -1,4 +1,4 @@
-import { LimitedMap } from '../../basics/limited-map.ts'
+import QuickLRU from 'quick-lru'
 import { memoize } from '../../basics/memoize.ts'
 import { isSameList } from '../../basics/objects.ts'
 import type { ClusterService, JoinedParts } from '../cluster/cluster.ts'
@@ -77,7 +77,7 @@ const nameRunningNodes = (service: ClusterService, { nodeById }: JoinedParts): s
 function createNodeCounter(cluster: JoinedParts): (service: Service) => number {
   const entries = cluster.nodes.filter(({ node }) => canTakeTasks(node))
   const openNodes = entries.map(({ node }) => node)
-  if (!isSameList(cache.openNodes, openNodes)) cache = { openNodes, counts: new LimitedMap(MAX_CACHED) }
+  if (!isSameList(cache.openNodes, openNodes)) cache = { openNodes, counts: new QuickLRU({ maxSize: MAX_CACHED }) }
   const { counts } = cache
   // A node whose state is unknown after an election counts, too.
   const view = { ...viewNodes(cluster), stateOf: () => 'ready' as const }
@@ -98,7 +98,7 @@ function createNodeCounter(cluster: JoinedParts): (service: Service) => number {
 const MAX_CACHED = 2_000
 let cache: { readonly openNodes: readonly Node[]; readonly counts: Map<string, number> } = {
   openNodes: [],
-  counts: new LimitedMap(MAX_CACHED),
+  counts: new QuickLRU({ maxSize: MAX_CACHED }),
 }
 
 export const REDUNDANCY_EXPLANATIONS = {

@@ -1,4 +1,4 @@
-import { LimitedMap } from '../../basics/limited-map.ts'
+import QuickLRU from 'quick-lru'
 import { LIMITS } from '../../basics/limits.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { LogLine } from './line.ts'
@@ -98,7 +98,8 @@ const sortByTime = (held: readonly HeldLine[]): HeldLine[] =>
  * its time was seen before. If not, the node's clock was set back and the line is new.
  */
 export class LogDeduplicator {
-  readonly #seen = new LimitedMap<string, SeenLines>(MAX_STREAMS)
+  readonly #seen = new QuickLRU<string, SeenLines>({ maxSize: MAX_STREAMS })
+  #maxTimesPerStream = MAX_TIMES
 
   /** Returns true for a repeated line. Stores the time of a new line. */
   isRepeat({ time, isError, origin }: LogLine): boolean {
@@ -107,9 +108,10 @@ export class LogDeduplicator {
     const seen = this.#seen.get(key)
     if (seen === undefined) {
       this.#seen.set(key, { lastTime: time, countAtLastTime: 1, times: new Set([time]), expectedRepeats: null })
+      this.#maxTimesPerStream = Math.floor(MAX_TIMES / this.#seen.size)
       return false
     }
-    return isRepeatedTime(seen, time, Math.floor(MAX_TIMES / this.#seen.size))
+    return isRepeatedTime(seen, time, this.#maxTimesPerStream)
   }
 
   /** Call this after reopening a stream: lines with the last time of a task can now be repeats. */

@@ -1,4 +1,4 @@
-import { LimitedMap } from '../../basics/limited-map.ts'
+import QuickLRU from 'quick-lru'
 import { MASKED_VALUE, quoteForShell } from '../../basics/shell-command.ts'
 import { findTypedWords } from '../../basics/typed-words.ts'
 import { findCommandProgram, removeCommandArguments } from './mask-commands.ts'
@@ -21,7 +21,7 @@ export type TextMasker = (text: string) => string
 
 /** The masker skips harmless texts and caches its results: thousands of tasks can report the same message. */
 export function createTextMasker(maskRound: TextMasker): TextMasker {
-  const maskedByText = new LimitedMap<string, string>(2000)
+  const maskedByText = new QuickLRU<string, string>({ maxSize: 2000 })
   return text => {
     if (ID_OR_TIME.test(text) || !POSSIBLE_SECRET.test(text)) return text
     const known = maskedByText.get(text)

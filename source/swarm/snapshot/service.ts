@@ -1,6 +1,6 @@
 import { parseTime } from '../../basics/durations.ts'
 import type { Integer } from '../../basics/exact-json.ts'
-import { getField } from '../../basics/objects.ts'
+import { getField, isObjectOrArray } from '../../basics/objects.ts'
 import type { ApiPort, ApiService, ApiServiceSpec } from '../api/service.ts'
 import { UPDATE_STATES, type UpdateState } from '../rules/update-states.ts'
 import { type Mount, readMounts } from './mount.ts'
@@ -89,7 +89,7 @@ export function readService(raw: ApiService, sharedPaths: readonly string[] = []
     reservation: readResources(asObject(template.Resources).Reservations),
     restartCondition: asOneOf(asObject(template.RestartPolicy).Condition, ['any', 'on-failure', 'none']),
     update: readUpdate(service.UpdateStatus),
-    hasPreviousSpec: isObject(service.PreviousSpec),
+    hasPreviousSpec: isObjectOrArray(service.PreviousSpec),
     specs: { present: service.Spec, previous: service.PreviousSpec },
     template: readTaskTemplate(spec.TaskTemplate),
     forceUpdate: asUint64(template.ForceUpdate),
@@ -109,9 +109,9 @@ export function readService(raw: ApiService, sharedPaths: readonly string[] = []
 /** Missing numbers and a missing mode have the daemon's defaults: one replica, and one task of a job at a time. */
 function readMode(raw: ApiServiceSpec['Mode']): ServiceMode {
   const mode = asObject(raw)
-  if (isObject(mode.Global)) return { kind: 'global' }
-  if (isObject(mode.GlobalJob)) return { kind: 'global-job' }
-  if (isObject(mode.ReplicatedJob)) {
+  if (isObjectOrArray(mode.Global)) return { kind: 'global' }
+  if (isObjectOrArray(mode.GlobalJob)) return { kind: 'global-job' }
+  if (isObjectOrArray(mode.ReplicatedJob)) {
     const job = asObject(mode.ReplicatedJob)
     const maxConcurrent = asCount(job.MaxConcurrent, 1)
     return { kind: 'replicated-job', maxConcurrent, totalCompletions: asCount(job.TotalCompletions, maxConcurrent) }
@@ -132,7 +132,7 @@ function readUpdate(raw: ApiService['UpdateStatus']): ServiceUpdateStatus | null
 }
 
 function readStatus(raw: ApiService['ServiceStatus']): Service['status'] {
-  if (!isObject(raw)) return null
+  if (!isObjectOrArray(raw)) return null
   const status = asObject(raw)
   return {
     running: asCount(status.RunningTasks),
@@ -172,8 +172,6 @@ function readReferences(raw: unknown, idKey: string, nameKey: string): readonly 
     return { id: asText(reference[idKey]), name: asText(reference[nameKey]), target: asText(file.Name) }
   })
 }
-
-const isObject = (value: unknown) => typeof value === 'object' && value !== null
 
 /** The tasks of a job end by themselves. Each iteration runs them once. */
 export const isJob = ({ mode }: Service): boolean => mode.kind === 'replicated-job' || mode.kind === 'global-job'

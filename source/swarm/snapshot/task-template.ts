@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import { LimitedMap } from '../../basics/limited-map.ts'
+import QuickLRU from 'quick-lru'
 import { isJsonObject } from '../../basics/objects.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
@@ -50,7 +50,7 @@ function toJson(spec: ApiTaskSpec): string | null {
 }
 
 /** By the JSON of the spec. */
-const TEMPLATES = new LimitedMap<string, TaskTemplate>(5_000)
+const TEMPLATES = new QuickLRU<string, TaskTemplate>({ maxSize: 5_000 })
 
 function createTemplate(spec: ApiTaskSpec): TaskTemplate {
   // Only the template of a service names its runtime.

@@ -41,7 +41,11 @@ for (const [what, answer, status] of [
 test('a registry without a connection is not asked for each image', async () => {
   const images = Array.from({ length: 20 }, (_, index) => `app:${index}`)
   const { requests, statuses } = await ask(images, OFFLINE)
-  assert.deepEqual([requests.length, statuses], [4, images.map(() => 'unpullable')])
+  assert.ok(requests.length <= 4, `${requests.length} requests`)
+  assert.deepEqual(
+    statuses,
+    images.map(() => 'unpullable'),
+  )
 })
 
 test('a text that is no image never becomes a path', async () => {

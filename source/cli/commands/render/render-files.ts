@@ -14,9 +14,9 @@ import {
 import type { FallbackFont } from '../../../demo/pixels/font.ts'
 import { isGifForVideo } from '../../../demo/pixels/gif-format.ts'
 import { RenderFailed } from '../../../demo/render-failed.ts'
-import { detectEncoding } from '../../../files/decode-text.ts'
 import { explainFileError } from '../../../files/file-error.ts'
 import { type FileStream, openFile, readFirstChunk } from '../../../files/open-file.ts'
+import { decodeText } from '../../../files/read-text-file.ts'
 import { isNameTaken } from '../../../files/write-file.ts'
 import type { ShowProgress } from '../../../process/progress-line.ts'
 import type { RenderOptions } from '../../parser/parsed-command.ts'
@@ -120,8 +120,7 @@ async function openInput(file: string) {
     yield first
     yield* chunks
   }
-  const start = new TextDecoder(detectEncoding(first)).decode(first).trimStart()
-  return { start, bytes: readAll(), close: () => stream?.destroy() }
+  return { start: decodeText(first).trimStart(), bytes: readAll(), close: () => stream?.destroy() }
 }
 
 async function saveFiles(

@@ -1,4 +1,5 @@
 import { memoizePair } from '../../../basics/memoize.ts'
+import { isObjectOrArray } from '../../../basics/objects.ts'
 import { childPath } from './document.ts'
 
 /** How an object differs from an earlier response of the engine. */
@@ -18,7 +19,11 @@ export const findDocumentChanges = memoizePair((before: object, now: object): Do
 
   function compare(oldValue: unknown, newValue: unknown, path: string, parents: readonly string[]): void {
     if (Object.is(oldValue, newValue) || parents.length > MAX_DEPTH) return
-    if (!isObject(oldValue) || !isObject(newValue) || Array.isArray(oldValue) !== Array.isArray(newValue)) {
+    if (
+      !isObjectOrArray(oldValue) ||
+      !isObjectOrArray(newValue) ||
+      Array.isArray(oldValue) !== Array.isArray(newValue)
+    ) {
       addChange(path, parents)
       return
     }
@@ -33,7 +38,7 @@ export const findDocumentChanges = memoizePair((before: object, now: object): Do
 
   function addNewValue(value: unknown, path: string, parents: readonly string[]): void {
     addChange(path, parents)
-    if (!isObject(value) || parents.length > MAX_DEPTH) return
+    if (!isObjectOrArray(value) || parents.length > MAX_DEPTH) return
     for (const [name, item] of Object.entries(value)) addNewValue(item, childPath(path, name), [...parents, path])
   }
 
@@ -44,6 +49,3 @@ export const findDocumentChanges = memoizePair((before: object, now: object): Do
 })
 
 const MAX_DEPTH = 60
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import { isJsonObject } from '../../../basics/objects.ts'
 import type { ObjectKind } from '../../../swarm/api/references.ts'
 import { maskArguments } from '../../../swarm/masking/mask-arguments.ts'
@@ -143,12 +144,8 @@ function decodeConfig(raw: unknown): string | null {
   const data = (raw as { readonly Spec?: { readonly Data?: unknown } } | null)?.Spec?.Data
   if (typeof data !== 'string' || !/^[A-Za-z0-9+/]+={0,2}$/.test(data)) return null
   const bytes = Buffer.from(data, 'base64')
-  try {
-    const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
-    return BINARY_CHARACTERS.test(text) ? null : text
-  } catch {
-    return null
-  }
+  const text = bytes.toString()
+  return isUtf8(bytes) && !BINARY_CHARACTERS.test(text) ? text : null
 }
 
 const BINARY_CHARACTERS = /[\0-\x08\x0e-\x1a\x1c-\x1f]/

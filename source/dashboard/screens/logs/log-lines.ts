@@ -1,3 +1,4 @@
+import { findLargestPassing } from '../../../basics/sorted-lists.ts'
 import type { LogLine } from '../../../swarm/logs/line.ts'
 import type { LogChunk, OpenLog } from '../../state/log.ts'
 import type { LogOptions } from '../../state/screen.ts'
@@ -68,12 +69,5 @@ function createLineList(chunks: readonly LogChunk[], pattern: RegExp | null): Lo
 }
 
 /** The index of the last number that is not above the limit, in an ascending list. -1 if there is none. */
-function findLastIndexUpTo(ascending: readonly number[], limit: number): number {
-  let [low, high] = [0, ascending.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((ascending[middle] ?? 0) <= limit) low = middle + 1
-    else high = middle
-  }
-  return low - 1
-}
+const findLastIndexUpTo = (ascending: readonly number[], limit: number): number =>
+  findLargestPassing(ascending.length, count => (ascending[count - 1] ?? 0) <= limit) - 1

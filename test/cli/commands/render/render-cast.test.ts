@@ -148,7 +148,6 @@ describe('the same GIF comes from a cast', () => {
       [0, 'x', 0],
     ),
     'with a byte-order mark and CRLF': `\ufeff${WORDS.replaceAll('\n', '\r\n')}`,
-    'in UTF-16': Buffer.from(`\ufeff${WORDS}`, 'utf16le'),
     'with blank lines and without the last line end': `\n${WORDS.replaceAll('\n', '\n \n').trimEnd()}`,
     'with a time that goes back': WORDS.replace('[4,', '[1.9,"o",""]\n[4,'),
     'with a count that would take minutes': WORDS.replace(
@@ -184,11 +183,8 @@ describe('one sentence refuses', () => {
   const stdout = Array(100).fill([1, 'a'])
   const ERRORS = [
     ['an empty file', '', `a.cast is empty: ${RECORD}`],
-    [
-      'another file',
-      Buffer.of(0x1f, 0x8b, 0xff, 10, 0),
-      `a.cast does not begin with the header of asciicast v2 or v3: ${RECORD}`,
-    ],
+    ['another file', 'Dear diary,\n', `a.cast does not begin with the header of asciicast v2 or v3: ${RECORD}`],
+    ['UTF-16', Buffer.from(`\ufeff${WORDS}`, 'utf16le'), 'a.cast is not UTF-8 text; save the file as UTF-8'],
     ['version 1', textOf({ version: 1 }), VERSION_1],
     ['version 1 on several lines', JSON.stringify({ version: 1, width: 80, stdout }, null, 2), VERSION_1],
     ['version 1 with sorted keys', JSON.stringify({ height: 24, stdout, version: 1 }, null, 2), VERSION_1],

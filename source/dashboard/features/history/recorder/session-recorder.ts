@@ -1,4 +1,4 @@
-import { LimitedMap } from '../../../../basics/limited-map.ts'
+import QuickLRU from 'quick-lru'
 import { identifyTemplate, NO_TEMPLATES, type Templates } from '../../../../recording/record-templates.ts'
 import type { Task } from '../../../../swarm/snapshot/task.ts'
 import type { TaskTemplate } from '../../../../swarm/snapshot/task-template.ts'
@@ -25,7 +25,7 @@ export function createSessionRecorder(limits: TimelineLimits): SessionRecorder {
   let derived = initialDerivedState(0)
   let hasFailed = false
   /** By service ID. The recorder drops those of a removed service, whose past stays visible. */
-  const removedTemplates = new LimitedMap<string, ReadonlyMap<string, TaskTemplate>>(MAX_REMOVED_SERVICES)
+  const removedTemplates = new QuickLRU<string, ReadonlyMap<string, TaskTemplate>>({ maxSize: MAX_REMOVED_SERVICES })
   let caches = NO_TEMPLATES.caches
   const keepTemplates = (next: Templates['caches']): void => {
     if (next === caches) return

@@ -1,6 +1,6 @@
+import QuickLRU from 'quick-lru'
 import { assertNever } from '../../../../basics/assert-never.ts'
 import { parseExactJson } from '../../../../basics/exact-json.ts'
-import { LimitedMap } from '../../../../basics/limited-map.ts'
 import type { RecordedLine } from '../../../../recording/line.ts'
 import { moveLinkBack } from '../../../state/clock.ts'
 import type { PastEvent, PastMoment, PastOutline, PastReading, SeekTarget } from '../../../state/observations.ts'
@@ -61,7 +61,7 @@ class StoredTimeline implements Timeline {
   readonly #visibility = createVisibilityTracker()
   readonly #clockHistory = new ClockHistory()
   #checkpoints: Checkpoint[] = []
-  readonly #rebuiltStarts = new LimitedMap<Checkpoint, ReplayState>(CHECKPOINTS_PER_START)
+  readonly #rebuiltStarts = new QuickLRU<Checkpoint, ReplayState>({ maxSize: CHECKPOINTS_PER_START })
   /** The state after the last line. */
   #state: ReplayState | null = null
   #endAt = 0
