@@ -37,7 +37,7 @@ export function loadSimulationStart(name: string): Promise<LoadedSimulationStart
   return withDetectedKind(name, async (kind, pipe) => {
     if (kind === 'recording') return startFromRecording(name, pipe)
     if (kind === 'neither') {
-      const text = `${name} is neither a scenario (a YAML file) nor a recording`
+      const text = `${name} is neither a scenario (a YAML file in UTF-8) nor a recording`
       return { ok: false, text, isUsage: false }
     }
     const loaded = await (kind === 'name' ? loadBuiltInScenario(name) : readScenario(name, pipe))

@@ -41,6 +41,7 @@ export class SegmentReader {
   #firstSkipped: { readonly number: number; readonly reason: string } | null = null
   #skippedCount = 0
   #firstInvalidUtf8: number | null = null
+  /** Also true for zero bytes, which UTF-16 has. */
   #hasInvalidUtf8 = false
   /** The reason why the rest of the file is not read, as a sentence. */
   #refusal: string | null = null
@@ -152,7 +153,7 @@ export class SegmentReader {
     const bytes = others.length === 0 ? first : Buffer.concat(this.#lineParts)
     const text = UTF8.decode(bytes)
     this.#dropLine()
-    this.#hasInvalidUtf8 = text.includes('\ufffd') && !isUtf8(bytes)
+    this.#hasInvalidUtf8 = text.includes('\0') || (text.includes('\ufffd') && !isUtf8(bytes))
     return text
   }
 

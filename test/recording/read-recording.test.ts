@@ -304,6 +304,7 @@ test('files that are not recordings are refused', async context => {
     long: 'x'.repeat(1_000_000),
     binary: new Uint8Array(100_000).map((_, index) => (index * 7919) % 251),
     packed: gzipSync('Dear diary,\n'),
+    unmarked: Buffer.from(TEXT, 'utf16le'),
     utf16: Buffer.from(`\ufeff${TEXT}`, 'utf16le'),
     scrap: new Uint8Array([0x1f, 0x8b, 1, 2, 3]),
   })
@@ -319,7 +320,7 @@ test('files that are not recordings are refused', async context => {
   assert.equal(await readError('empty'), 'empty is not a recording yet: it has no data')
   assert.equal(await readError('scrap'), 'scrap is not a recording yet: it has no data')
   for (const name of ['text', 'json', 'long', 'packed']) assert.equal(await readError(name), `${name} ${notRecording}`)
-  for (const name of ['binary', 'utf16'])
+  for (const name of ['binary', 'utf16', 'unmarked'])
     assert.equal(await readError(name), `${name} is not a recording, or it is not UTF-8 text; save the file as UTF-8`)
 })
 

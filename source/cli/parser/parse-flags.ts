@@ -78,11 +78,12 @@ function suggestFlag(unknown: string, command: string | undefined): string {
   return isCommand(command) ? `see swarmtop help ${command}` : 'see swarmtop --help'
 }
 
-/** meow would read `-color` as `-c olor`, and `--read-only=yes` as false. */
+/** meow would read `-color` as `-c olor`, and both `--read-only=yes` and `--readOnly=yes` as false. */
 function refuseMisspelled(argument: string): void {
-  const withOneDash = NAMES.find(name => isFlag(`-${argument}`, name))
-  if (withOneDash !== undefined)
-    throw new UsageError(`There is no option ${argument}: did you mean ${documentedFlag(withOneDash)}?`)
+  const [written = ''] = argument.split('=', 1)
+  const meant = NAMES.find(name => `-${written}` === spellFlag(name) || written === `--${name}`)
+  if (meant !== undefined && written !== spellFlag(meant))
+    throw new UsageError(`There is no option ${written}: did you mean ${documentedFlag(meant)}?`)
   const switched = NAMES.find(name => ROWS[name].value === undefined && argument.startsWith(`${spellFlag(name)}=`))
   if (switched !== undefined && !/=(?:true|false)$/.test(argument))
     throw new UsageError(`${spellFlag(switched)} takes no value: write ${documentedFlag(switched)}, or leave it out`)

@@ -46,6 +46,7 @@ const HOW_TO_RECORD = 'record a cast with swarmtop --cast demo.cast'
 const MAX_TITLE_LENGTH = 500
 
 async function readHeader(file: string, text: string, nextLines: AsyncIterable<Line>): Promise<JsonObject> {
+  if (text.includes('\0')) throw new RenderFailed(`${file} ${NOT_UTF8}`)
   const parsed = parseJsonOrNull(text)
   const header = isJsonObject(parsed) ? parsed : {}
   if (header.version === 2 || header.version === 3) return header

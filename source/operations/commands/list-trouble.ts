@@ -123,8 +123,12 @@ function explainCause(plan: CommandPlan): readonly PlanTrouble[] {
   const isRefused = plan.objects.some(({ problems }) => problems.some(isFatalRefusal))
   if (isRefused && (error === '' || error.includes(DAEMON_ERROR))) return []
   if (error === '') return [toError(`The command failed with exit code ${plan.exitCode}, without a message`)]
-  return [{ ...toError(`${error} (exit code ${plan.exitCode})`), isOutput: true }]
+  const advice = WRONG_ENCODING.test(error) ? '; save the stack file as UTF-8' : ''
+  return [{ ...toError(`${error}${advice} (exit code ${plan.exitCode})`), isOutput: true }]
 }
+
+/** The docker CLI's errors for Latin-1, and for UTF-16 without a byte-order mark. */
+const WRONG_ENCODING = /yaml: .*(?:UTF-8|control characters are not allowed)/
 
 function explainStop({ isSettled, durationMs, exitCode }: CommandPlan): readonly string[] {
   if (isSettled) return exitCode === null ? [WAITS_IN_VAIN] : []

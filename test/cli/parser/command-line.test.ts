@@ -203,6 +203,7 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['-simulate', 'There is no option -simulate: did you mean --simulate?'],
     ['-color', 'There is no option -color: did you mean --no-color?'],
     ['--no-colour', 'There is no option --colour: did you mean --no-color?'],
+    ['--readOnly=yes', 'There is no option --readOnly: did you mean --read-only?'],
     ['--color=never', '--color takes no value: write --no-color, or leave it out'],
     ['--read-only=yes', '--read-only takes no value: write --read-only, or leave it out'],
     ['--record a --record-size 1GiB', '--record-size must be 1 to 65536 MiB, not "1GiB"'],

@@ -61,6 +61,7 @@ export function parseSpecFile(
   original: ApiServiceSpec,
   isRevealed = false,
 ): { readonly spec: ApiServiceSpec } | FileProblem {
+  if (text.includes('\0')) return { line: null, text: 'The text has zero bytes: save the file as UTF-8' }
   const [edited, written] = [parseYaml(text), parseYaml(formatSpecFile(original, isRevealed))]
   if ('problems' in edited) return edited.problems[0] ?? { line: null, text: 'The file is not YAML' }
   if ('problems' in written) return { line: null, text: "This spec can't be edited as YAML: use :update" }
@@ -152,6 +153,8 @@ function readFields(edited: JsonObject, part: Part, problems: EditProblem[]): Js
       problems.push({ path: [...path, name], text: formatUnknownKey(path, name, known) })
       return []
     }
+    if (DAMAGED.test(name) && !known.includes(name))
+      problems.push({ path: [...path, name], text: 'This name is damaged: type it again, and save the file as UTF-8' })
     const inner = {
       ...selectPart(part, name),
       edited: value,

@@ -124,6 +124,11 @@ for (const [output, cause] of [
     'yaml: unmarshal errors:\n  line 3: key "a" already defined',
     'yaml: unmarshal errors: line 3: key "a" already defined',
   ],
+  ['yaml: invalid trailing UTF-8 octet', 'yaml: invalid trailing UTF-8 octet; save the stack file as UTF-8'],
+  [
+    'yaml: control characters are not allowed',
+    'yaml: control characters are not allowed; save the stack file as UTF-8',
+  ],
   ['service update paused\noverall progress: 1 out of 2 tasks\n1/2: running\n2/2:', 'service update paused'],
 ]) {
   test(`a failed command has the cause "${cause}"`, () => {

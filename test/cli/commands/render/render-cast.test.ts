@@ -185,6 +185,7 @@ describe('one sentence refuses', () => {
     ['an empty file', '', `a.cast is empty: ${RECORD}`],
     ['another file', 'Dear diary,\n', `a.cast does not begin with the header of asciicast v2 or v3: ${RECORD}`],
     ['UTF-16', Buffer.from(`\ufeff${WORDS}`, 'utf16le'), 'a.cast is not UTF-8 text; save the file as UTF-8'],
+    ['UTF-16 without a mark', Buffer.from(WORDS, 'utf16le'), 'a.cast is not UTF-8 text; save the file as UTF-8'],
     ['version 1', textOf({ version: 1 }), VERSION_1],
     ['version 1 on several lines', JSON.stringify({ version: 1, width: 80, stdout }, null, 2), VERSION_1],
     ['version 1 with sorted keys', JSON.stringify({ height: 24, stdout, version: 1 }, null, 2), VERSION_1],

@@ -66,6 +66,11 @@ test('a mask in a changed or damaged text is an error', () => {
   assert.match(parseWith('A=•••', 'A=???').text, /save the file as UTF-8/)
 })
 
+test('a damaged name of a label, and UTF-16 without its mark, are errors that name the encoding', () => {
+  assert.match(parseWith('curly:', 'gr\ufffd\ufffde:').text, /save the file as UTF-8/)
+  assert.match(parseWith(/./gs, '$&\0').text, /save the file as UTF-8/)
+})
+
 test('numbers have units where that is exact', () => {
   const file = formatSpecFile({
     Labels: { Delay: '1000000000' },
