@@ -7,11 +7,8 @@ import { explainFileError } from '../../files/file-error.ts'
 import { readTextFile } from '../../files/read-text-file.ts'
 import { replaceFile } from '../../files/write-file.ts'
 import { isNodeAway, type Maintenance } from '../../operations/maintenance/maintenance.ts'
-import {
-  formatMaintenanceFile,
-  type MaintenanceSession,
-  parseMaintenanceFile,
-} from '../../operations/maintenance/maintenance-file.ts'
+import { formatMaintenanceFile, type MaintenanceSession } from '../../operations/maintenance/maintenance-file.ts'
+import type { ParsedMaintenance } from '../../operations/maintenance/parse-maintenance-file.ts'
 import type { OldScenarioFile, StoredMaintenance } from '../state/maintenance.ts'
 
 export type LoadedMaintenance = { readonly found: StoredMaintenance | null; readonly error: string | null }
@@ -26,14 +23,9 @@ const SESSION_ID = randomUUID()
  * lost. `error`: a sentence that says so.
  */
 export async function loadMaintenance(file: string, old?: OldScenarioFile): Promise<LoadedMaintenance> {
-  const text = (await readOrNull(file)) ?? (old === undefined ? null : await adoptOldFile(file, old))
-  if (typeof text !== 'string') {
-    return {
-      found: null,
-      error: text === null ? null : `Can't read the saved maintenance in ${file}: ${text.problem}`,
-    }
-  }
-  const read = parseMaintenanceFile(text)
+  const read = (await readNote(file)) ?? (old === undefined ? null : await adoptOldFile(file, old))
+  if (read === null) return { found: null, error: null }
+  if ('problem' in read) return { found: null, error: `Can't read the saved maintenance in ${file}: ${read.problem}` }
   if (read.ok)
     return { found: { maintenance: read.maintenance, otherSession: formatSession(read.session) }, error: null }
   const damagedFile = `${file}.damaged-${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}`
@@ -47,21 +39,19 @@ export async function loadMaintenance(file: string, old?: OldScenarioFile): Prom
 }
 
 /**
- * Renames the old file and returns its text, if its nodes and one of its services are in this swarm. It does not name
+ * Renames the old file and returns its note, if its nodes and one of its services are in this swarm. It does not name
  * its scenario.
  */
-async function adoptOldFile(file: string, old: OldScenarioFile): Promise<string | null> {
-  const text = await readOrNull(old.file)
-  if (typeof text !== 'string') return null
-  const read = parseMaintenanceFile(text)
-  if (!read.ok) return null
+async function adoptOldFile(file: string, old: OldScenarioFile): Promise<ParsedMaintenance | null> {
+  const read = await readNote(old.file)
+  if (!read?.ok) return null
   const services = read.maintenance.standing?.services ?? []
   const names = new Set([...old.swarm.nodes, ...old.swarm.services].map(({ name }) => name))
   const isKnown = ({ name }: { readonly name: string }): boolean => names.has(name)
   const isOwn = read.maintenance.nodes.every(isKnown) && (services.length === 0 || services.some(isKnown))
   return isOwn
     ? rename(old.file, file).then(
-        () => text,
+        () => read,
         () => null,
       )
     : null
@@ -84,8 +74,7 @@ export async function saveMaintenance(
 export async function findStoredManager(folder: string, host: string): Promise<string | null> {
   const names = await readdir(folder).catch(() => [])
   for (const name of names.filter(one => /^maintenance-.*\.json$/.test(one))) {
-    const text = await readOrNull(join(folder, name))
-    const read = typeof text === 'string' ? parseMaintenanceFile(text) : null
+    const read = await readNote(join(folder, name))
     if (!read?.ok || read.maintenance.standing?.host !== host) continue
     const away = read.maintenance.nodes.find(isNodeAway)
     if (read.maintenance.standing.nodes.some(({ nodeId, role }) => nodeId === away?.nodeId && role === 'manager'))
@@ -99,19 +88,20 @@ export async function removeMaintenance(file: string): Promise<void> {
 }
 
 async function isFromOtherSession(file: string): Promise<boolean> {
-  const text = await readOrNull(file)
-  const read = typeof text === 'string' ? parseMaintenanceFile(text) : null
-  if (read === null || !read.ok) return false
-  return read.session.id !== SESSION_ID
+  const read = await readNote(file)
+  return read?.ok === true && read.session.id !== SESSION_ID
 }
 
 const MAX_FILE_BYTES = 16 * 1024 * 1024
 
-/** Null if there is no file. */
-async function readOrNull(file: string): Promise<string | { readonly problem: string } | null> {
+type ReadFailed = { readonly ok: false; readonly problem: string }
+
+/** Null if there is no file. The parser is large, so it is loaded only for a file. */
+async function readNote(file: string): Promise<ParsedMaintenance | ReadFailed | null> {
   const read = await readTextFile(file, { maxBytes: MAX_FILE_BYTES })
-  if (read.ok) return read.text
-  return read.code === 'ENOENT' ? null : { problem: read.reason }
+  if (!read.ok) return read.code === 'ENOENT' ? null : { ok: false, problem: read.reason }
+  const { parseMaintenanceFile } = await import('../../operations/maintenance/parse-maintenance-file.ts')
+  return parseMaintenanceFile(read.text)
 }
 
 /**

@@ -1,4 +1,5 @@
 import { isIPv4, isIPv6 } from 'node:net'
+import { Address6 } from 'ip-address'
 import { countAddressesIn, formatIpv4Address, parseIpv4Address } from '../../swarm/rules/subnets.ts'
 import { createNumberedNames } from './numbered.ts'
 
@@ -94,27 +95,10 @@ export function createAddressReplacer(): ReplaceAddress {
   }
 
   function replaceIpv6(address: string): string {
-    const groups = expandIpv6(address)
+    const groups = new Address6(address).parsedAddress.map(group => Number.parseInt(group, 16))
     const prefix = groups.slice(0, 4).join(':')
     const isNetwork = groups.slice(4).every(group => group === 0)
     const host = isNetwork ? '' : numberHost(prefix, groups.join(':')).toString(16)
     return `2001:db8:0:${prefixes.replace(prefix)}::${host}`
   }
 }
-
-/** Returns the eight groups of an IPv6 address. */
-function expandIpv6(address: string): readonly number[] {
-  const [plain = ''] = address.split('%', 1)
-  const [before = '', after] = convertDottedPart(plain).split('::')
-  const [head, tail] = [parseGroups(before), parseGroups(after ?? '')]
-  return after === undefined ? head : [...head, ...Array<number>(8 - head.length - tail.length).fill(0), ...tail]
-}
-
-const parseGroups = (text: string): readonly number[] =>
-  text === '' ? [] : text.split(':').map(group => Number.parseInt(group, 16))
-
-/** Converts the last part of addresses such as `::ffff:10.0.0.1` to groups. */
-const convertDottedPart = (text: string): string =>
-  text.replace(/(\d+)\.(\d+)\.(\d+)\.(\d+)$/, (_, a, b, c, d) =>
-    [Number(a) * 256 + Number(b), Number(c) * 256 + Number(d)].map(group => group.toString(16)).join(':'),
-  )

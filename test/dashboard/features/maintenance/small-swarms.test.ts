@@ -3,10 +3,8 @@ import { describe, test } from 'node:test'
 import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { visibleRecoveryCard } from '../../../../source/dashboard/features/recovery/recovery.ts'
 import { needsUser } from '../../../../source/dashboard/screens/maintenance/maintenance-text.ts'
-import {
-  formatMaintenanceFile,
-  parseMaintenanceFile,
-} from '../../../../source/operations/maintenance/maintenance-file.ts'
+import { formatMaintenanceFile } from '../../../../source/operations/maintenance/maintenance-file.ts'
+import { parseMaintenanceFile } from '../../../../source/operations/maintenance/parse-maintenance-file.ts'
 import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
