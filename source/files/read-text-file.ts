@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer'
-import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
 import { formatMemory } from '../basics/amounts.ts'
 import { explainFileError } from './file-error.ts'
 import { openFile } from './open-file.ts'
@@ -30,7 +30,8 @@ export const NOT_UTF8 = 'is not UTF-8 text; save the file as UTF-8'
  * Decodes UTF-8, or UTF-16 with its byte-order mark. Every line of the result ends with `\n`. An invalid byte becomes
  * U+FFFD.
  */
-export const decodeText = (bytes: Uint8Array): string => legacyHookDecode(bytes).replace(/\r\n?/g, '\n')
+export const decodeText = (bytes: Uint8Array): string =>
+  new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8').decode(bytes).replace(/\r\n?/g, '\n')
 
 /** Reads a file or a pipe. Signals still end the program while a pipe has no data. */
 export async function readWholeFile(
