@@ -56,7 +56,7 @@ for (const [words, exitCode, files] of [
     mkdirSync(join(folder, 'swarmtop'))
     writeFileSync(
       join(folder, 'swarmtop/config.yaml'),
-      'screen: nodes\ncolumns:\n  nodes: hostname\nkeys:\n  drain: f9',
+      'screen: nodes\ncolumns:\n  nodes: [hostname]\nkeys:\n  drain: f9',
     )
     const { code } = await swarmtop(words.split(' '), { env: { ...env, XDG_CONFIG_HOME: folder } }).run()
     assert.equal(code, exitCode)
