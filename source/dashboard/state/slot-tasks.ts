@@ -2,6 +2,7 @@ import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { isSameList } from '../../basics/objects.ts'
 import type { Groups } from '../../basics/sorted-lists.ts'
 import type { ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { SeenTasks } from '../../swarm/cluster/task-version.ts'
 import { dateDeletedTasks } from '../../swarm/life/date-tasks.ts'
 import { findLives, type ObservedTask, type Period, type TaskLife } from '../../swarm/life/task-life.ts'
 import { mayHaveRun } from '../../swarm/life/task-times.ts'
@@ -22,11 +23,14 @@ export function findObservedTasks(state: State, service: ClusterService, slot: s
 
 const NONE: SlotTasks = []
 
-/** The tasks of all slots of a service, deleted ones included. Empty for an unknown service. */
-export function listObservedTasks({ swarm: { reading, taskHistory } }: State, serviceId: string): readonly Task[] {
-  const entry = reading?.cluster.serviceById.get(serviceId)
-  return entry === undefined ? NO_TASKS : flattenSlots(observedTasksBySlot(taskHistory, entry))
-}
+/** The tasks of all slots of a service, deleted ones included. The same function while the history stays the same. */
+export const seenTasksOf = ({ swarm }: State): SeenTasks => seenTasksIn(swarm.taskHistory)
+
+const seenTasksIn = memoize(
+  (history: TaskHistory): SeenTasks =>
+    entry =>
+      flattenSlots(observedTasksBySlot(history, entry)),
+)
 
 const flattenSlots = memoize((slots: ReadonlyMap<string, SlotTasks>) =>
   [...slots.values()].flat().map(({ task }) => task),

@@ -193,7 +193,7 @@ function findStartRisksElsewhere(
       obstacle === null ? node.node.id : [],
     )
   return [
-    ...findRejection(entry, listNodeIds, hasStayingTask, cluster),
+    ...findRejection(entry, entry.service, listNodeIds, hasStayingTask, cluster),
     ...findAddressRace(entry, formatLastingHarm(hasStayingTask), cluster),
     ...findOtherSystem(entry, listNodeIds, cluster),
   ]

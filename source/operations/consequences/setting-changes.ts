@@ -27,15 +27,18 @@ export function joinMounts(changes: readonly SettingChange[]): readonly SettingC
   })
 }
 
-/** The arguments of a command can contain passwords, so the text for files only says that they change. */
-export function explainSettingChange(change: SettingChange): Consequence {
+/** `memory limit: 64 MiB → 128 MiB`. */
+export const explainSettingChange = (change: SettingChange): Consequence => explainValues(`${change.title}:`, change)
+
+/** The old and the new value after `label`. Arguments can contain passwords, so the text for files only says that they change. */
+export function explainValues(label: string, change: SettingChange): Consequence {
   const { masked, isCommand } = change
-  const hidden = formatHiddenChange(change)
-  if (masked === null) return { ...describeChange(change), ...(isCommand && { recorded: hidden }) }
-  const revealed = describeChange(change).text
+  const hidden = formatHiddenChange(label, change)
+  if (masked === null) return { ...describeChange(label, change), ...(isCommand && { recorded: hidden }) }
+  const revealed = describeChange(label, change).text
   const showsNothing = masked.before === MASK || masked.after === MASK || masked.before === masked.after
   if (showsNothing) return { ...effect(hidden), revealed }
-  return { ...describeChange({ ...change, ...masked }), recorded: hidden, revealed }
+  return { ...describeChange(label, { ...change, ...masked }), recorded: hidden, revealed }
 }
 
 /**
@@ -44,27 +47,30 @@ export function explainSettingChange(change: SettingChange): Consequence {
  */
 export function explainTypedChange(change: SettingChange, revealed: readonly string[]): Consequence {
   const { listItem, before, after } = change
-  const masked = explainSettingChange(change)
+  const label = `${change.title}:`
+  const masked = explainValues(label, change)
   if (listItem?.field !== 'Env' || hasSecretPart(listItem.name, after ?? '')) return masked
   const showsBefore = before === null || (revealed.includes(listItem.name) && !hasSecretPart(listItem.name, before))
-  if (showsBefore) return { ...describeChange(change), recorded: masked.text }
-  return after === null ? masked : { ...masked, ...describeChange({ ...change, before: MASK }), recorded: masked.text }
+  if (showsBefore) return { ...describeChange(label, change), recorded: masked.text }
+  return after === null
+    ? masked
+    : { ...masked, ...describeChange(label, { ...change, before: MASK }), recorded: masked.text }
 }
 
-function formatHiddenChange({ title, before, after }: SettingChange): string {
-  if (before === null) return `${title}: added`
-  return after === null ? `${title}: removed` : `${title}: changes (${MASK})`
+function formatHiddenChange(label: string, { before, after }: SettingChange): string {
+  if (before === null) return `${label} added`
+  return after === null ? `${label} removed` : `${label} changes (${MASK})`
 }
 
 /** `image: api 1.9 → 1.8`. */
-function describeChange({ title, before, after, isCommand }: SettingChange): Consequence {
-  if (before === null) return effect(`${title}: added${after === '' ? '' : ` (${after})`}`)
-  if (after === null) return effect(`${title}: removed${before === '' ? '' : ` (was ${before})`}`)
-  if (title === 'image') return effect(`${title}: ${formatImageChange(before, after)}`)
+function describeChange(label: string, { title, before, after, isCommand }: SettingChange): Consequence {
+  if (before === null) return effect(`${label} added${after === '' ? '' : ` (${after})`}`)
+  if (after === null) return effect(`${label} removed${before === '' ? '' : ` (was ${before})`}`)
+  if (title === 'image') return effect(`${label} ${formatImageChange(before, after)}`)
   const words = isCommand || before.length > MAX_SHORT_VALUE ? formatChangedWords(before, after) : null
-  if (words !== null) return { ...effect(`${title}: ${words}`), fullText: `${title}: ${words} (result: ${after})` }
+  if (words !== null) return { ...effect(`${label} ${words}`), fullText: `${label} ${words} (result: ${after})` }
   const isAllAtOnce = after === '0' && ['update parallelism', 'rollback parallelism'].includes(title)
-  return effect(`${title}: ${quoteSpaces(before)} → ${quoteSpaces(after)}${isAllAtOnce ? ' (all tasks at once)' : ''}`)
+  return effect(`${label} ${quoteSpaces(before)} → ${quoteSpaces(after)}${isAllAtOnce ? ' (all tasks at once)' : ''}`)
 }
 
 const MAX_SHORT_VALUE = 24

@@ -73,7 +73,7 @@ export function findStartRisksAnywhere(
 ): readonly Risk[] {
   const listNodeIds = () => findEligibleNodes(next, cluster.nodes).map(({ node }) => node.id)
   return [
-    ...findRejection(entry, listNodeIds, keepsTask, cluster),
+    ...findRejection(entry, next, listNodeIds, keepsTask, cluster),
     ...findOtherSystem(entry, listNodeIds, cluster).map(guess),
   ]
 }

@@ -7,38 +7,35 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { memoizePair } from '../../basics/memoize.ts'
 import { findEngineAddresses } from '../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findFormerNode } from '../../swarm/cluster/former-node.ts'
+import { findSuspectPeer } from '../../swarm/cluster/down-peers.ts'
+import { findFormerNode, findNodeWithPath } from '../../swarm/cluster/former-node.ts'
 import { findMissingData, findNodeLocalMounts, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
 import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
+import { NONE_SEEN, type SeenTasks } from '../../swarm/cluster/task-version.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
-import { isUpdateFailing } from '../../swarm/cluster/update-condition.ts'
-import {
-  findRollbackTarget,
-  isRollbackAdvisable,
-  judgeRolledBackVersion,
-  NONE_SEEN,
-} from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
-import type { Task } from '../../swarm/snapshot/task.ts'
 import { explainAdmittedUpdates, explainWaitingUpdate } from '../activate.ts'
 import { explainAdmitted } from '../data/data-effect.ts'
 import { formatEmptyStartElsewhere, formatMounts } from '../data/explain-data-loss.ts'
+import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
 import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { formatLock, readLock } from '../maintenance/lock.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
+import { applyRollbackVerdict, proposeWayBack } from './judge-rollback.ts'
 import { adviseAgainstNewNode, listUntiedServices, listWaitingServices, mayHaveData } from './other-services.ts'
 import {
   asAlternative,
   isDiagnostic,
+  isRollback,
   listingRemedy,
   listReturnSteps,
   manualRemedy,
   type Proposal,
   type Remedy,
   returnRemedy,
-  rollbackRemedy,
+  tieRemedy,
 } from './remedy.ts'
 
 /** The subject of a list of proposals. */
@@ -47,8 +44,7 @@ export type AdviceContext = {
   readonly service?: ClusterService | undefined
   /** They are for a tip, so nothing is broken yet. */
   readonly isTip?: boolean
-  /** Tasks of the service that Swarm may have deleted. */
-  readonly seen?: readonly Task[]
+  readonly seen?: SeenTasks
 }
 
 /** Adds the steps that restore what has worked, drops harmful proposals or warns of them, and puts risky moves last. */
@@ -60,11 +56,11 @@ export function applyEffectRules(
   const all = putRecoveryFirst(proposals, cluster, context)
   const remedies = all.flatMap(proposal => applyRule({ ...proposal, risks: [] }, cluster, context))
   const riskyMoves = remedies.filter(isRiskyMove)
-  const others = remedies.filter(remedy => !isRiskyMove(remedy))
+  const others = remedies.filter(remedy => !isRiskyMove(remedy)).map(markLateRollback)
   return [...others, ...(all.some(isReturn) ? riskyMoves.map(asAlternative) : riskyMoves)]
 }
 
-/** The order: an urgent rollback, a leading diagnostic, the check of the manager, returns, the rest. Adds missing steps. */
+/** The order: an urgent way back, the fix of an outside cause, a leading diagnostic, the check of the manager, returns, the rest. Adds missing steps. */
 function putRecoveryFirst(
   proposals: readonly Proposal[],
   cluster: Cluster,
@@ -72,12 +68,21 @@ function putRecoveryFirst(
 ): readonly Proposal[] {
   const isServiceTip = service !== undefined && isTip
   const isServiceProblem = service !== undefined && !isTip
-  const rollback = isServiceProblem ? proposeUrgentRollback(proposals, service, cluster, seen) : []
+  const wayBack = isServiceProblem ? proposeWayBack(proposals, service, cluster, seen) : []
+  const outside = isServiceProblem ? proposeOutsideFix(service, cluster, seen) : []
   const lacksReturn = isServiceProblem && proposals.length > 0 && !proposals.some(isReturn)
   const returns = lacksReturn ? proposeReturn(service, cluster, seen) : proposals.filter(isReturn)
   const managerCheck = isServiceTip ? [] : proposeManagerCheck(returns, cluster)
-  const first = [...rollback, ...proposals.slice(0, 1).filter(isDiagnostic), ...managerCheck, ...returns]
-  return [...first, ...proposals.filter(proposal => !first.includes(proposal))]
+  const first = [...wayBack, ...outside, ...proposals.slice(0, 1).filter(isDiagnostic), ...managerCheck, ...returns]
+  // A tie to a named node replaces the advice to find that node.
+  const isReplaced = ({ effect }: Proposal): boolean => effect === 'tie' && outside.some(one => one.effect === 'tie')
+  return [...first, ...proposals.filter(proposal => !first.includes(proposal) && !isReplaced(proposal))]
+}
+
+/** A rollback after another update of the service would only undo that update, so it must read as an alternative. */
+function markLateRollback(remedy: Remedy, index: number, all: readonly Remedy[]): Remedy {
+  const isUpdate = ({ changes }: Remedy): boolean => changes.some(change => 'serviceId' in change)
+  return isRollback(remedy) && all.slice(0, index).some(isUpdate) ? asAlternative(remedy) : remedy
 }
 
 const isReturn = ({ effect }: Proposal): boolean => effect === 'bring-back'
@@ -98,11 +103,11 @@ function applyRule(remedy: Remedy, cluster: Cluster, context: AdviceContext): re
     case 'run-elsewhere':
       return judgeMove(remedy, service, isTip, cluster)
     case 'tie':
-      return [isTieCertain(remedy, service, cluster) ? remedy : withoutCommand(remedy)]
+      return [isTieCertain(remedy, service, cluster, seen) ? remedy : withoutCommand(remedy)]
     case 'overwrite-data':
       return []
     case 'go-back':
-      return service === undefined ? [] : judgeRollback(remedy, service, cluster, seen)
+      return service === undefined ? [] : applyRollbackVerdict(remedy, service, cluster, seen)
     case 'new-version':
       return service === undefined ? [remedy] : [{ ...remedy, risks: [warnOfNewVersion(service, cluster)] }]
     default:
@@ -112,48 +117,20 @@ function applyRule(remedy: Remedy, cluster: Cluster, context: AdviceContext): re
 
 const withoutCommand = (remedy: Remedy): Remedy => ({ ...remedy, command: '', changes: [], action: undefined })
 
-/**
- * Rolls back a paused update that fails, or a rollback that does. Any other update resumes it, and overwrites the spec to which a
- * rollback returns.
- */
-function proposeUrgentRollback(
-  proposals: readonly Proposal[],
-  entry: ClusterService,
-  cluster: Cluster,
-  seen: readonly Task[],
-): readonly Proposal[] {
-  const { service } = entry
-  const now = cluster.snapshot.takenAt
-  const isPausedByFailure =
-    service.update?.state === 'paused' && isUpdateFailing(entry, now) && findRollbackTarget(entry, now) !== null
-  if (!isPausedByFailure && judgeRolledBackVersion(entry, cluster, seen) !== 'worked') return []
-  return [
-    proposals.find(({ effect }) => effect === 'go-back') ??
-      rollbackRemedy('Roll back first: the update is paused, and its new tasks fail', service, cluster),
-  ]
-}
-
-/** Drops a rollback that can't help. After a rollback, a second one leads to the newer version, so it gets other words. */
-function judgeRollback(
-  remedy: Remedy,
-  entry: ClusterService,
-  cluster: Cluster,
-  seen: readonly Task[],
-): readonly Remedy[] {
-  switch (judgeRolledBackVersion(entry, cluster, seen)) {
-    case 'worked':
-      return [{ ...remedy, instruction: 'Roll back again: the newer version has worked' }]
-    case 'unknown':
-      return [
-        { ...remedy, instruction: 'If the newer version has worked, roll back again', command: '', keyAction: null },
-      ]
-    default:
-      return isRollbackAdvisable(entry, cluster, seen) ? [remedy] : []
-  }
+/** The fix for a cause outside the service: another service that is down, or a path that only one node has. */
+function proposeOutsideFix(entry: ClusterService, cluster: Cluster, seen: SeenTasks): readonly Proposal[] {
+  const peer = findSuspectPeer(entry, cluster, seen)
+  if (peer !== null)
+    return [manualRemedy('look', `First find out why ${peer.service.name} is down: it may be the cause`)]
+  const former = findNodeWithPath(entry, cluster, seen)
+  if (former === null) return []
+  const { node, name } = former.entry
+  const words = `Limit ${entry.service.name} to ${name}, where it has run with this path, ${ALSO_AT_SOURCE}`
+  return [tieRemedy(words, entry.service, { nodeId: node.id, tasks: 'moved-to-data' }, cluster)]
 }
 
 /** Brings back the former node of a service that can't start on its new one. A guess gets no command. */
-function proposeReturn(service: ClusterService, cluster: Cluster, seen: readonly Task[]): readonly Proposal[] {
+function proposeReturn(service: ClusterService, cluster: Cluster, seen: SeenTasks): readonly Proposal[] {
   const former = findFormerNode(service, cluster, seen)
   if (former === null) return []
   const { node, name } = former.entry
@@ -258,15 +235,18 @@ const listDataMounts = (entry: ClusterService, cluster: Cluster): readonly Mount
   fillMountsForTasks(findNodeLocalMounts(entry.service), entry, cluster)
 
 /**
- * A tie limits a service to one node. That node is certain if the constraints allow no other, or if it is the home of the only
- * slot: the node with its data, judged by the periods that the slot has worked on each node (its stays).
+ * A tie limits a service to one node. That node is certain if the constraints allow no other, if it has the path that
+ * others lack, or if it is the home of the only slot: the node with its data, judged by the periods that the slot has worked on each node (its stays).
  */
 function isTieCertain(
   { nodeIds: [nodeId] = [] }: Remedy,
   entry: ClusterService | undefined,
   cluster: Cluster,
+  seen: SeenTasks,
 ): boolean {
   if (entry === undefined) return false
+  const withPath = findNodeWithPath(entry, cluster, seen)
+  if (withPath !== null) return withPath.isCertain && withPath.entry.node.id === nodeId
   const [only, second] = findAllowedNodes(entry.service, cluster.nodes)
   if (second === undefined) return only?.node.id === nodeId
   const slot = entry.desired === 1 ? entry.slots.find(({ liveTask }) => liveTask !== null) : undefined

@@ -3,14 +3,14 @@ import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
 import { needsLabel } from '../../swarm/cluster/placement.ts'
+import { NONE_SEEN, type SeenTasks } from '../../swarm/cluster/task-version.ts'
 import { isServiceFailing } from '../../swarm/cluster/update-condition.ts'
-import { NONE_SEEN } from '../../swarm/cluster/versions.ts'
 import { listOverdueStops } from '../../swarm/doctor/check-extra-tasks.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding, FindingOf } from '../../swarm/doctor/finding.ts'
 import { findServiceId, type Subject } from '../../swarm/doctor/subject.ts'
 import { DEFAULT_HISTORY_LIMIT } from '../../swarm/rules/history-limit.ts'
-import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
+import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { formatNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { formatDockerCommand } from '../operation.ts'
@@ -55,13 +55,12 @@ import {
 /**
  * Returns the remedies for one subject of a finding, the most likely ones first. The `remediesFor…` functions make proposals,
  * and `guardRemedies` drops the harmful ones and adds the risks. Names in shell commands are quoted.
- * `seen`: tasks of the subject's service that Swarm may have deleted.
  */
 export function findRemedies(
   finding: Finding,
   subject: Subject,
   cluster: Cluster,
-  seen: readonly Task[] = NONE_SEEN,
+  seen: SeenTasks = NONE_SEEN,
 ): readonly Remedy[] {
   const proposals = [...remediesForAutolock(finding, subject, cluster), ...proposeRemedies(finding, subject, cluster)]
   const service = cluster.serviceById.get(findServiceId(subject))

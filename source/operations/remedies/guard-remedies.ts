@@ -1,5 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { NO_INVENTORY } from '../../swarm/cluster/inventory.ts'
 import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { findRemovedReference } from '../../swarm/cluster/removed-references.ts'
@@ -18,6 +18,7 @@ import { type AdviceContext, applyEffectRules } from './effect-rules.ts'
 import {
   asFirstChoice,
   isDiagnostic,
+  isRollback,
   listChangeOperations,
   listingRemedy,
   manualRemedy,
@@ -41,8 +42,10 @@ export function guardRemedies(
   )
   const hasChange = results.some(result => 'remedy' in result && result.remedy.changes.length > 0)
   const firstRefused = results.find(result => 'whyNot' in result)
+  const hasRollback = results.some(result => 'remedy' in result && isRollback(result.remedy))
+  const keepsSpec = hasRollback ? context.service : undefined
   const remedies = results.flatMap(result => {
-    if ('remedy' in result) return [...listTiesBefore(result.remedy, cluster), result.remedy]
+    if ('remedy' in result) return [...listTiesBefore(result.remedy, keepsSpec, cluster), result.remedy]
     return result === firstRefused && !hasChange ? { ...manualRemedy('look', result.whyNot), risks: [] } : []
   })
   // Removes a leading `Or`, and duplicates: the rules may have dropped the first alternative, or given two the same sentence.
@@ -67,11 +70,13 @@ const LASTING_HARMS: readonly RiskKind[] = [
 /**
  * The risk `untied` means that a remedy allows more nodes to a service that needs its present one. These steps first tie each
  * such service to that node by a constraint. A tie allows no further node, so guarding it does not recurse again.
+ * `keepsSpec`: a service that gets no tie, because that update would overwrite the spec to which its rollback returns.
  */
-function listTiesBefore({ risks }: Remedy, cluster: Cluster): readonly Remedy[] {
+function listTiesBefore({ risks }: Remedy, keepsSpec: ClusterService | undefined, cluster: Cluster): readonly Remedy[] {
   const untied = risks.flatMap(({ kind, subjects }) => (kind === 'untied' ? subjects : []))
   return untied
     .flatMap(({ id }) => cluster.serviceById.get(id) ?? [])
+    .filter(entry => entry !== keepsSpec)
     .flatMap(entry => {
       const { service } = entry
       const ties = findAllowedNodes(service, cluster.nodes).map(({ node, name }) => {

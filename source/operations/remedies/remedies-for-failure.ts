@@ -8,6 +8,7 @@ import { extendStartPeriod, inspectHealthCheck } from '../../swarm/errors/exit-e
 import { explainError } from '../../swarm/errors/explain-error.ts'
 import type { Fix } from '../../swarm/errors/known-error.ts'
 import { hasEndedByItself, hasFailed, hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
+import { isPausedState } from '../../swarm/rules/update-states.ts'
 import { isJob, type Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatServiceCommand } from '../changes/docker-command.ts'
@@ -119,12 +120,11 @@ export function listFixes(task: Task, service: Service, cluster: Cluster): reado
   return fixes.map(fix => toProposal(fix, task, service, cluster))
 }
 
-/** Swarm completes an update whose tasks fail only after its monitor time. */
+/** Swarm does not pause an update whose tasks fail only after its monitor time. A paused one has its own remedies. */
 function offerRollback(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
   const { update } = service
-  const isCompleted = update?.state === 'completed' || update?.state === 'rollback_completed'
-  if (!isCompleted || task.createdAt < (update.startedAt ?? 0) || isEvicted(task)) return []
-  return [rollbackRemedy('If the last update is the cause, roll it back', service, cluster)]
+  if (update === null || isPausedState(update.state) || task.createdAt < (update.startedAt ?? 0)) return []
+  return isEvicted(task) ? [] : [rollbackRemedy('Roll back', service, cluster)]
 }
 
 function toProposal(fix: Fix, { nodeId }: Task, service: Service, cluster: Cluster): Proposal {

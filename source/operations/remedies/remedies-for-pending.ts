@@ -16,8 +16,7 @@ import {
 } from '../../swarm/cluster/pending-tasks.ts'
 import { evaluatePlacement, findAllowedNodes, findHeadroom } from '../../swarm/cluster/placement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
-import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
-import { isRollbackAdvisable, NONE_SEEN } from '../../swarm/cluster/versions.ts'
+import { createWantedFilter, NONE_SEEN, readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
 import { isArmMismatch } from '../../swarm/rules/platforms.ts'
@@ -36,11 +35,13 @@ import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { harmsService } from './guard-remedies.ts'
+import { judgeRollback } from './judge-rollback.ts'
 import { constraintRemedy, remediesForConstraint, restoreLabel } from './remedies-for-constraint.ts'
 import { higherLimitRemedy } from './remedies-for-service.ts'
 import {
   activationRemedy,
   asAlternative,
+  describeUpdateOf,
   manualRemedy,
   newNodeRemedy,
   offerNewNode,
@@ -105,7 +106,7 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
 /** Offers the rollback if a node would take the previous version. It comes first, unless it may leave the data behind. */
 export function addRollback(others: readonly Proposal[], entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { service } = entry
-  if (!isRollbackAdvisable(entry, cluster, NONE_SEEN)) return others
+  if (judgeRollback(entry, cluster, NONE_SEEN) === 'none') return others
   if (checkOtherNodes(readPreviousVersion(service), new Set(), cluster) !== 'open') return others
   const rollback = rollbackRemedy('Roll back: a node can run the previous version', service, cluster)
   return harmsService(rollback, cluster)
@@ -266,17 +267,22 @@ function proposeForAmount(
   nodes: readonly ClusterNode[],
   pending: PendingService,
 ): readonly Proposal[] {
-  const { noun, step, least, format } = AMOUNTS[kind]
+  const { noun, need, step, least, format } = AMOUNTS[kind]
+  const { service } = pending.entry
   const fitting = findLargestPassing(Math.floor(wanted / step), count => hasRoomFor(kind, count * step, nodes, pending))
   const steps = Math.floor(capForManagers(kind, fitting * step, nodes, pending.cluster) / step)
   const flags = [`--reserve-${kind}`, format(steps)]
   const joinsReplicas = mayShareNode(pending)
+  const words = `Reserve less ${noun}, if that is enough for its tasks`
+  // The largest amount that fits is no good guess for a value that was just mistyped.
+  const isRaised = service.hasPreviousSpec && readPreviousVersion(service).reservation[need] < service.reservation[need]
+  const lower = isRaised
+    ? manualRemedy(pending.effect, words, '', describeUpdateOf(service, 'replaced'))
+    : proposeUpdate(words, flags, pending)
   return [
-    ...(steps < least
-      ? []
-      : [{ ...proposeUpdate(`Reserve less ${noun}, if that is enough for its tasks`, flags, pending), joinsReplicas }]),
-    ...(joinsReplicas && sharesDataOnNode(pending.entry.service)
-      ? offerNewNode(pending.entry.service, 'Add a node that can run it')
+    ...(steps < least ? [] : [{ ...lower, joinsReplicas }]),
+    ...(joinsReplicas && sharesDataOnNode(service)
+      ? offerNewNode(service, 'Add a node that can run it')
       : [manualRemedy(pending.effect, `Add ${noun} to ${nameNodes(nodes, pending)}`)]),
   ]
 }
@@ -493,12 +499,20 @@ function proposeForVolumeProblem(
   }
 }
 
-/** Scales down to the replicas that have a node. Swarm removes the slots without a node first. */
-function proposeFewerReplicas({ service, slots }: ClusterService, cluster: Cluster): readonly Proposal[] {
-  const { id: serviceId, name, mode } = service
-  const replicas = slots.filter(
-    ({ isRunning, liveTask }) => isRunning || (liveTask !== null && holdsResources(liveTask.state)),
-  ).length
+/**
+ * Scales down to the replicas that have a node, if the present version fits at all. Swarm removes the slots without a node
+ * first. An old task with a lower reservation does not show that its successor will fit.
+ */
+function proposeFewerReplicas(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
+  const { service, slots } = entry
+  const { id: serviceId, name, mode, reservation: wanted } = service
+  const placed = slots.flatMap(
+    ({ liveTask, runningTasks: [running] }) =>
+      (liveTask !== null && holdsResources(liveTask.state) ? liveTask : running) ?? [],
+  )
+  const reservesAsMuch = ({ reservation }: Task): boolean =>
+    reservation.memoryBytes >= wanted.memoryBytes && reservation.nanoCpus >= wanted.nanoCpus
+  const replicas = placed.some(createWantedFilter(entry)) ? placed.filter(reservesAsMuch).length : 0
   if (mode.kind !== 'replicated' || replicas === 0 || replicas >= mode.replicas) return []
   if (findNodeLocalMounts(service).length > 0) return []
   const scale = { kind: 'scale', serviceId, name, replicas } as const

@@ -21,9 +21,9 @@ import {
 import { findUnplacedReplacements } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
-import { hasOnlyNewImage, isOnlyForced } from '../../swarm/cluster/task-version.ts'
+import { hasOnlyNewImage, isOnlyForced, NONE_SEEN } from '../../swarm/cluster/task-version.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
-import { isRollbackAdvisable, NONE_SEEN } from '../../swarm/cluster/versions.ts'
+import { judgePauseOutlook } from '../../swarm/cluster/update-condition.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -33,9 +33,11 @@ import { FOLLOW_HOST_PORT } from '../data/moved-bindings.ts'
 import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
 import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { readLock } from '../maintenance/lock.ts'
+import { judgeRollback } from './judge-rollback.ts'
 import {
   asAlternative,
   describeUpdateOf,
+  isRollback,
   listingRemedy,
   manualRemedy,
   newNodeRemedy,
@@ -68,9 +70,8 @@ export function remediesForService(
   const target = { serviceId: service.id, name: service.name }
   const effectOfUpdate = lazy(() => (findEligibleNodes(service, cluster.nodes).length > 1 ? 'run-elsewhere' : 'other'))
   const waysAround = lazy(() => listWaysAroundOldTask(entry, cluster))
-  const isRollbackListed = (): boolean => waysAround().some(({ keyAction }) => keyAction === 'roll-back')
-  const rollBack = (words = 'Roll back to the previous version'): readonly Proposal[] =>
-    isRollbackListed() ? [] : [rollbackRemedy(words, service, cluster)]
+  const rollBack = (): readonly Proposal[] =>
+    waysAround().some(isRollback) ? [] : [rollbackRemedy('Roll back to the previous version', service, cluster)]
   const forceUpdate = (effect: AdviceEffect, words: string): Proposal =>
     operationRemedy(effect, words, { kind: 'force-update', ...target }, cluster)
   const showBlocker = (): Proposal => {
@@ -78,19 +79,8 @@ export function remediesForService(
     return viewRemedy('look', 'why', 'Check what blocks this task', command)
   }
   switch (finding.kind) {
-    case 'update-paused': {
-      const removed = findRemovedReference(entry)
-      if (removed !== null) {
-        const { next, command } = explainReferenceReplacement(removed, service)
-        return [replaceReferenceRemedy(next, command, service)]
-      }
-      const resume = (words: string): Proposal =>
-        operationRemedy('other', words, { kind: 'resume-update', ...target }, cluster)
-      if (finding.newTasks === 'done') return [resume('Resume it: this only ends the pause')]
-      return finding.newTasks === 'working'
-        ? [resume('Resume it: its new tasks have run well since'), ...rollBack('Or roll back')]
-        : [...waysAround(), ...rollBack(), resume('Resume it once the cause is fixed')]
-    }
+    case 'update-paused':
+      return remediesForPausedUpdate(entry, cluster)
     case 'update-stalled': {
       if (finding.renewed >= finding.total)
         return [manualRemedy('look', 'Nothing to do: the next update corrects this state')]
@@ -126,6 +116,37 @@ export function remediesForService(
       ]
     default:
       return assertNever(finding)
+  }
+}
+
+/** `fixes`: the remedies for the failure that has paused the update. */
+export function remediesForPausedUpdate(
+  entry: ClusterService,
+  cluster: Cluster,
+  fixes: readonly Proposal[] = [],
+): readonly Proposal[] {
+  const { service } = entry
+  const removed = findRemovedReference(entry)
+  if (removed !== null) {
+    const { next, command } = explainReferenceReplacement(removed, service)
+    return [replaceReferenceRemedy(next, command, service)]
+  }
+  const resume = (words: string): Proposal =>
+    operationRemedy('other', words, { kind: 'resume-update', serviceId: service.id, name: service.name }, cluster)
+  const rollBack = (words: string): Proposal => rollbackRemedy(words, service, cluster)
+  switch (judgePauseOutlook(entry, cluster.snapshot.takenAt)) {
+    case 'done':
+      return [resume('Resume it: this only ends the pause')]
+    case 'working':
+      return [resume('Resume it: its new tasks have run well since'), rollBack('Or roll back')]
+    case 'promising':
+      return [resume('Resume it if the new version works'), rollBack('Or roll back')]
+    default: {
+      const waysAround = listWaysAroundOldTask(entry, cluster)
+      const cure = [...waysAround, ...fixes]
+      const wayBack = cure.some(isRollback) ? [] : [rollBack('Roll back first')]
+      return [...wayBack, ...cure, resume('Or resume it once the cause is fixed')]
+    }
   }
 }
 
@@ -184,7 +205,7 @@ function remediesForBlockingTask(entry: ClusterService, cluster: Cluster): reado
   // A force update is not worth stopping all at once: the waiting task could open a volume that an old task still writes to.
   if (isOnlyForced(service) && sharesDataOnNode(service))
     return [manualRemedy('look', 'Let it wait: its old tasks have the same version, and keep running')]
-  if (isRollbackAdvisable(entry, cluster, NONE_SEEN))
+  if (judgeRollback(entry, cluster, NONE_SEEN) !== 'none')
     return [rollbackRemedy('Or roll back', service, cluster), deployAgain(service, cluster)]
   const words = 'If it can be down for a while, stop all old tasks first, and set the parallelism back afterwards'
   return [stopFirst(words, ALL_AT_ONCE, '--update-parallelism', String(ALL_AT_ONCE))]

@@ -101,8 +101,11 @@ export const operationRemedy = (
   changes: [operation],
 })
 
+/** `applyRollbackVerdict` may replace the reason after a colon by a condition. */
 export const rollbackRemedy = (instruction: string, { id, name }: Service, cluster: Cluster): Proposal =>
   operationRemedy('go-back', instruction, { kind: 'roll-back', serviceId: id, name }, cluster)
+
+export const isRollback = ({ effect }: Proposal): boolean => effect === 'go-back'
 
 /** Advises to bring back one of these nodes by hand. That is called a *return*. */
 export const returnRemedy = (instruction: string, ...nodeIds: readonly string[]): Proposal => ({

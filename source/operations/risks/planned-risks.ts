@@ -1,6 +1,7 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { listMissingManagers } from '../../swarm/cluster/quorum.ts'
+import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import { explainPlannedData } from '../data/explain-planned-data.ts'
 import { explainLimits, explainObstacles } from '../plan/explain-obstacles.ts'
@@ -103,13 +104,14 @@ function findCause(
  * risks.
  */
 export function findPlannedRejections(plan: Plan, cluster: Cluster): readonly Risk[] {
-  return groupByService(plan).flatMap(({ id, moves, update, shortage }) => {
+  return groupByService(plan).flatMap(({ id, moves, update, shortage, isRollback }) => {
     const entry = cluster.serviceById.get(id)
     if (entry === undefined || update !== undefined) return []
     const working = moves.filter(({ change, fails }) => change === 'moves' && fails === 'never')
+    const next = isRollback ? readPreviousVersion(entry.service) : entry.service
     const keepsTask = shortage?.lowestRunning !== 0
     return [
-      ...findRejection(entry, () => listTargetIds(working), keepsTask, cluster),
+      ...findRejection(entry, next, () => listTargetIds(working), keepsTask, cluster),
       ...(working.length === 0 ? [] : findAddressRace(entry, formatLastingHarm(keepsTask), cluster)),
     ]
   })

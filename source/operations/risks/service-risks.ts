@@ -11,10 +11,13 @@ import {
   mayChangeSystem,
 } from '../../swarm/cluster/operating-systems.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
+import { isRejectedForKeptMount } from '../../swarm/cluster/task-version.ts'
+import { isMissingImage } from '../../swarm/life/outcome.ts'
 import { measureSeenStart } from '../../swarm/life/task-life.ts'
 import { MAX_STOP_WAIT_MS } from '../../swarm/life/task-times.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
 import type { RiskSubject } from '../consequences/consequence.ts'
 import { createClauseRisk, danger, type Risk, type RiskCause, warning } from './risk.ts'
 
@@ -120,17 +123,19 @@ type PossibleNodes = () => readonly string[]
 
 /**
  * The risk that new tasks of a service get a node that has rejected its version before. A plan presumes that they start
- * there. `keepsTask`: another task of the service keeps running.
+ * there. `next`: the version of the new tasks. `keepsTask`: another task of the service keeps running.
  */
 export function findRejection(
   entry: ClusterService,
+  next: Service,
   listNodeIds: PossibleNodes,
   keepsTask: boolean,
   cluster: Cluster,
 ): readonly Risk[] {
   const rejecting = findRejectingNodes(entry)
   const nodeIds = rejecting.size === 0 ? [] : listNodeIds()
-  const names = nodeIds.flatMap(id => (rejecting.has(id) ? (cluster.nodeById.get(id)?.name ?? []) : []))
+  const rejectsNext = (task: Task | undefined): boolean => task !== undefined && wouldRecur(task, entry.service, next)
+  const names = nodeIds.filter(id => rejectsNext(rejecting.get(id))).flatMap(id => cluster.nodeById.get(id)?.name ?? [])
   if (names.length === 0) return []
   const { name } = entry.service
   const explain = (result: string) => (max: number) => `${formatList(names, max)} rejected this version: ${result}`
@@ -140,6 +145,12 @@ export function findRejection(
       ? danger('rejected', entry, explain(`${name} may stay below target`))
       : { ...danger('may-stay-down', entry, explain(`${name} may stay down`)), cause: REJECTED },
   ]
+}
+
+/** Whether the version `next` has the cause for which a task of `service` could not start. */
+function wouldRecur(task: Task, service: Service, next: Service): boolean {
+  if (isMissingImage(task.error)) return task.image === next.image
+  return next.template.version === service.template.version || isRejectedForKeptMount(task, service, next)
 }
 
 const REJECTED: RiskCause = {

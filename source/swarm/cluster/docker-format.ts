@@ -159,6 +159,12 @@ export const TASK_STATE_WIDTH = 'Preparing '.length + SHORT_DURATION_WIDTH
 /** The CREATED and UPDATED columns: `3 h ago`. Empty if the time is unknown. `at` and `now`: by the swarm's clock. */
 export const formatAge = (at: number, now: number): string => (at === 0 ? '' : `${formatShortDuration(now - at)} ago`)
 
+/** For a text that stays on the screen. Seconds would redraw it in each frame. */
+export function formatAgeInMinutes(at: number, now: number): string {
+  if (now - at >= 2 * MINUTE_MS) return formatAge(at, now)
+  return now - at < MINUTE_MS ? '<1 min ago' : '1 min ago'
+}
+
 export const AGE_WIDTH = SHORT_DURATION_WIDTH + ' ago'.length
 
 /** The PORTS column of a task: its host-mode ports. Source: docker/cli cli/command/task/formatter.go (Ports). */

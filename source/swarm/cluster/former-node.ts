@@ -1,25 +1,26 @@
 import { HOUR_MS } from '../../basics/time-units.ts'
 import { SLACK_MS } from '../life/node-times.ts'
 import { hasEndedByItself, hasFailedToStart } from '../life/outcome.ts'
+import { isTerminal } from '../rules/task-states.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterNode, ClusterService } from './cluster.ts'
-import { findPersistentMounts, hasRun } from './local-data.ts'
-import { findAllowedNodes } from './placement.ts'
+import { findPersistentMounts, hasRun, isPath } from './local-data.ts'
+import { findAllowedNodes, findEligibleNodes } from './placement.ts'
 import { findRejectingNodes } from './replacement.ts'
-import { findVersion, isOnlyForced } from './task-version.ts'
+import { findRejectedMounts, findVersion, isOnlyForced, listKnownTasks, type SeenTasks } from './task-version.ts'
 
-/** A node that is down or drained, and whose return would end the failures of a service. */
+/** A node where a service has run before its tasks were rejected on others. */
 export type FormerNode = {
   readonly entry: ClusterNode
-  /** A task shows that the failing version has worked there. Otherwise the node has only left before the failures. */
+  /** The tasks show that it is the right node. Otherwise it is a guess. */
   readonly isCertain: boolean
 }
 
 /**
- * Finds the former node of a service whose tasks can't start on their new nodes.
- * `seen`: tasks of earlier readings. Rejected tasks replace Swarm's own history within half a minute.
+ * Finds a former node that is down or drained. It is certain if the failing version has worked there, and a guess if the
+ * node has only left before the failures. `seen` matters: rejected tasks replace Swarm's own history within half a minute.
  */
-export function findFormerNode(entry: ClusterService, cluster: Cluster, seen: readonly Task[]): FormerNode | null {
+export function findFormerNode(entry: ClusterService, cluster: Cluster, seen: SeenTasks): FormerNode | null {
   const { service, slots } = entry
   const rejecting = findRejectingNodes(entry)
   const [failure] = rejecting.values()
@@ -38,7 +39,7 @@ export function findFormerNode(entry: ClusterService, cluster: Cluster, seen: re
     findVersion(task, service) === findVersion(failure, service)
   // The node of another slot does not have the data of this one.
   const witnesses = findPersistentMounts(entry).length > 0 ? failing : slots
-  const [proven] = [...witnesses.flatMap(({ tasks }) => tasks), ...seen]
+  const [proven] = [...witnesses.flatMap(({ tasks }) => tasks), ...seen(entry)]
     .filter(hasWorked)
     .toSorted((one, other) => other.createdAt - one.createdAt)
     .flatMap(({ nodeId }) => absent.filter(({ node }) => node.id === nodeId))
@@ -54,4 +55,28 @@ export function findFormerNode(entry: ClusterService, cluster: Cluster, seen: re
     )
     .toSorted((one, other) => other.node.updatedAt - one.node.updatedAt)
   return latest === undefined ? null : { entry: latest, isCertain: false }
+}
+
+/**
+ * Finds the available node where a single replica has last run with the path for which it is now rejected. It is a guess
+ * if the service has data on several nodes.
+ */
+export function findNodeWithPath(entry: ClusterService, cluster: Cluster, seen: SeenTasks): FormerNode | null {
+  const { service, desired, running } = entry
+  if (service.mode.kind !== 'replicated' || desired !== 1 || running > 0) return null
+  const tasks = listKnownTasks(entry, seen).toSorted((one, other) => other.createdAt - one.createdAt)
+  const ended = tasks.find(({ state }) => isTerminal(state))
+  const paths = (ended ? findRejectedMounts(ended, service) : []).filter(one => one.type === 'bind' || isPath(one))
+  if (paths.length === 0) return null
+  const runs = tasks.filter(
+    task => hasRun(task) && paths.every(({ source }) => task.template.mountSources.includes(source)),
+  )
+  const [last] = runs
+  const node = findEligibleNodes(service, cluster.nodes).find(({ node: { id } }) => id === last?.nodeId)
+  if (last === undefined || node === undefined) return null
+  const hasLostPath = tasks
+    .slice(0, tasks.indexOf(last))
+    .some(task => task.nodeId === last.nodeId && hasFailedToStart(task))
+  const isCertain = findPersistentMounts(entry).length === 0 || runs.every(({ nodeId }) => nodeId === last.nodeId)
+  return hasLostPath ? null : { entry: node, isCertain }
 }

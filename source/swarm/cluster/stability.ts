@@ -88,7 +88,9 @@ export const UPDATE_PROOF = {
   version: { newTaskRun: { factor: 2, minMs: 5 * MINUTE_MS, maxMs: HOUR_MS } },
   /** An update is blamed for a failure only in its first hour. Later, Swarm may have deleted the tasks that have worked. */
   recentUpdate: { newTaskRun: { factor: 0, minMs: STEADY_MS.sequence, maxMs: STEADY_MS.sequence }, maxAgeMs: HOUR_MS },
-  /** While a service is down, those warnings also come without a failure, unless a new task has run. */
+  /** After a short run of all slots, a pause may have had another cause than the new version. The user then decides. */
+  pauseInDoubt: { newTaskRun: { factor: 2, minMs: 30 * SECOND_MS, maxMs: HOUR_MS } },
+  /** While a service is down, the warnings of `version` also come without a failure, unless a new task has run. */
   downService: { newTaskRun: { factor: 0, minMs: 0, maxMs: 5 * MINUTE_MS } },
 } as const satisfies Record<string, UpdateProof>
 

@@ -2,7 +2,8 @@ import { memoize } from '../../basics/memoize.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
 import { isTerminal } from '../rules/task-states.ts'
-import { diffSpecs, whyNothingDiffers } from '../snapshot/diff-specs.ts'
+import { diffSpecs, type SettingChange, whyNothingDiffers } from '../snapshot/diff-specs.ts'
+import type { Mount } from '../snapshot/mount.ts'
 import { asObject } from '../snapshot/read-field.ts'
 import { isJob, readService, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -47,13 +48,27 @@ export function createWantedFilter({
   return task => findVersion(task, service) === wanted
 }
 
-/** The tasks of the previous spec. `seen`: tasks that Swarm may have deleted. */
-export function listPreviousTasks(entry: ClusterService, seen: readonly Task[]): readonly Task[] {
+/** Returns the tasks of a service that earlier readings have shown. Swarm may have deleted them. Results are cached by it. */
+export type SeenTasks = (entry: ClusterService) => readonly Task[]
+
+/** For a caller without earlier readings. */
+export const NONE_SEEN: SeenTasks = () => []
+
+/** The listed tasks, and the deleted ones that were seen to end. A deleted task keeps the state in which it was last seen. */
+export const listKnownTasks = (entry: ClusterService, seen: SeenTasks): readonly Task[] => [
+  ...new Set([...entry.slots.flatMap(({ tasks }) => tasks), ...seen(entry).filter(({ state }) => isTerminal(state))]),
+]
+
+/** The tasks of the previous spec. */
+export function listPreviousTasks(entry: ClusterService, seen: SeenTasks): readonly Task[] {
   const isWanted = createWantedFilter(entry)
-  // A deleted task keeps the state in which it was last seen.
-  const ended = seen.filter(({ state }) => isTerminal(state))
-  const others = [...entry.slots.flatMap(({ tasks }) => tasks), ...ended].filter(task => !isWanted(task))
-  const version = findWantedVersion(readPreviousVersion(entry.service), others)
+  const previous = readPreviousVersion(entry.service)
+  const { placement } = previous.template
+  // A version does not include the placement.
+  const hasOldPlacement = ({ template }: Task): boolean =>
+    template.placement === placement && placement !== entry.service.template.placement
+  const others = listKnownTasks(entry, seen).filter(task => !isWanted(task) || hasOldPlacement(task))
+  const version = findWantedVersion(previous, others)
   return others.filter(({ template }) => template.version === version)
 }
 
@@ -109,6 +124,18 @@ function hasOnlyChanged(service: Service, mask: (template: ApiTaskSpec) => ApiTa
     .map(taskSpecOf)
     .map(spec => withoutForceUpdate({ ...spec, TaskTemplate: mask(asObject(spec.TaskTemplate)) }))
   return haveSameSettings(previous, present)
+}
+
+/** The mounts that the error of a rejected task names. Empty if it was not rejected for a mount. */
+export const findRejectedMounts = ({ state, error }: Task, { mounts }: Service): readonly Mount[] =>
+  state === 'rejected' && /\bmount/.test(error) ? mounts.filter(({ source }) => source && error.includes(source)) : []
+
+/** Whether a task of `service` was rejected for mounts that the version `other` has too. */
+export function isRejectedForKeptMount(task: Task, service: Service, other: Service): boolean {
+  const targets = findRejectedMounts(task, service).map(({ target }) => target)
+  const changesMount = ({ listItem, before, after }: SettingChange): boolean =>
+    before !== after && listItem?.field === 'Mounts' && targets.includes(listItem.name)
+  return targets.length > 0 && !diffSpecs(service.specs.present, other.specs.present).some(changesMount)
 }
 
 /** Whether a rollback would undo a deploy: the last change was more than a scale or a force update, and is in place. */

@@ -46,6 +46,14 @@ export type PausedUpdate = Extract<UpdateCondition, 'failing' | 'working' | 'don
 export const judgePausedUpdate = (entry: ClusterService, now: number): PausedUpdate | null =>
   isPausedState(entry.service.update?.state) ? judgePause(entry, now, UPDATE_PROOF.version) : null
 
+/** For advice. `promising`: all slots have run the new version for a short time. Warnings still treat that as `failing`. */
+export type PauseOutlook = PausedUpdate | 'promising'
+
+export function judgePauseOutlook(entry: ClusterService, now: number): PauseOutlook | null {
+  const paused = judgePausedUpdate(entry, now)
+  return paused === 'failing' && judgePause(entry, now, UPDATE_PROOF.pauseInDoubt) === 'done' ? 'promising' : paused
+}
+
 /** Like `judgeUpdate`, but a rollback does not count. If an update fails, a rollback is the way out. */
 export const isUpdateFailing = (entry: ClusterService, now: number, proof?: UpdateProof): boolean =>
   !entry.service.update?.state.startsWith('rollback') && judgeUpdate(entry, now, proof) === 'failing'

@@ -1,11 +1,13 @@
+import { removeDigest } from '../rules/images.ts'
+
 /*
- * Decides whether a rollback leads anywhere, and whether swarmtop may advise it.
+ * The evidence about the present and the previous version of a service. `operations/remedies/judge-rollback.ts` draws the advice from it.
  */
 
 import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import { memoizeLast } from '../../basics/memoize.ts'
 import { HOUR_MS } from '../../basics/time-units.ts'
-import { isEvicted } from '../life/outcome.ts'
+import { isEvicted, isMissingImage } from '../life/outcome.ts'
 import { mayHaveRun } from '../life/task-times.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
@@ -21,34 +23,25 @@ import {
   createWantedFilter,
   hasOnlyMoreMemory,
   haveSameTasks,
-  isOnlyForced,
+  isRejectedForKeptMount,
+  listKnownTasks,
   listPreviousTasks,
+  NONE_SEEN,
   readPreviousVersion,
+  type SeenTasks,
 } from './task-version.ts'
 import { isUpdateFailing, judgeUpdate } from './update-condition.ts'
 import { hasUnfinishedUpdate } from './update-progress.ts'
 import { findOldVolume } from './volume-options.ts'
 
-/** The value of `seen` without a history. Results are cached by this list, because each slot of a service asks for them. */
-export const NONE_SEEN: readonly Task[] = []
-
 /** Whether a rollback leads to another version than the present one, and not to one that was rolled back. */
-export const hasVersionToReturnTo = (service: Service): boolean =>
-  service.hasPreviousSpec &&
-  service.update?.state.startsWith('rollback') !== true &&
-  !haveSameTasks(readPreviousVersion(service), service)
+export const hasVersionToReturnTo = (service: Service): boolean => !wasRolledBack(service) && hasOtherVersion(service)
 
-/**
- * Whether swarmtop may advise a rollback. After a force update, a rollback would only restart the same version.
- * `seen`: tasks of the service that Swarm may have deleted.
- */
-export const isRollbackAdvisable = memoizeLast(
-  (entry: ClusterService, cluster: Cluster, seen: readonly Task[]): boolean => {
-    if (!hasVersionToReturnTo(entry.service) || isOnlyForced(entry.service)) return false
-    if (hasWaitingPreviousTask(entry)) return false
-    return isUpdateSuspect(entry, cluster) && !hasPreviousFailedAlike(entry, cluster.snapshot.takenAt, seen)
-  },
-)
+/** Whether the previous spec has other tasks. After a rollback, Swarm keeps that spec only if a user has requested it. */
+export const hasOtherVersion = (service: Service): boolean =>
+  service.hasPreviousSpec && !haveSameTasks(readPreviousVersion(service), service)
+
+export const wasRolledBack = ({ update }: Service): boolean => update?.state.startsWith('rollback') ?? false
 
 /** Whether the last update may be the cause of a failure: it is unfinished, is under an hour old, or has never worked. */
 export function isUpdateSuspect(entry: ClusterService, cluster: Cluster): boolean {
@@ -79,25 +72,61 @@ const waitsForNode = ({ downReason }: Slot): boolean =>
  * After several start-first deploys, a task of the previous version may still wait beside the old one. A rollback would stop
  * the old task, and rely on one that the scheduler has dropped.
  */
-function hasWaitingPreviousTask(entry: ClusterService): boolean {
+export function hasWaitingPreviousTask(entry: ClusterService): boolean {
   const waiting = listPreviousTasks(entry, NONE_SEEN).filter(
     task => task.desired === 'running' && mayBeDropped(task, entry.service),
   )
   return waiting.some(task => entry.slots.some(({ isRunning, tasks }) => isRunning && tasks.includes(task)))
 }
 
+/** The evidence about the version to which a rollback leads. */
+export type PreviousVersion =
+  /** One of its tasks has clearly outlived the crashed ones of both versions, and none has crashed since. */
+  | 'worked'
+  /** It has last crashed, in another way than the present version. */
+  | 'failed'
+  /** It has the fault of the present version. */
+  | 'fails-alike'
+  /** No task shows how it runs. */
+  | 'unknown'
+
+export const judgePreviousVersion = memoizeLast(
+  (entry: ClusterService, now: number, seen: SeenTasks): PreviousVersion => {
+    const crashes = listPresentCrashes(entry)
+    const tasks = listPreviousTasks(entry, seen)
+    if (hasSameMountFault(entry, crashes, tasks) || hasCrashedAlike(entry, crashes, tasks, now)) return 'fails-alike'
+    const ownCrashes = tasks.filter(task => hasCrashed(task, entry.kind) && !isEvicted(task))
+    const workedAt = findLastWork(tasks, [...crashes, ...ownCrashes], now)
+    if (ownCrashes.some(({ stateAt }) => stateAt > workedAt)) return 'failed'
+    return workedAt > 0 ? 'worked' : 'unknown'
+  },
+)
+
 /** Whether the previous version has last failed with the same error as the present one, and about as quickly. */
-const hasPreviousFailedAlike = memoizeLast((entry: ClusterService, now: number, seen: readonly Task[]): boolean => {
-  const crashes = listPresentCrashes(entry)
-  if (crashes.length === 0) return false
-  if (crashes.some(task => failsByOldVolume(task, entry.service))) return true
-  const previous = listPreviousTasks(entry, seen)
+function hasCrashedAlike(
+  { service, kind }: ClusterService,
+  crashes: readonly Task[],
+  previous: readonly Task[],
+  now: number,
+): boolean {
   const workedAt = findLastWork(previous, crashes, now)
-  const isAlike = (task: Task): boolean => hasCrashed(task, entry.kind) && crashes.some(one => one.error === task.error)
+  const isAlike = (task: Task): boolean => hasCrashed(task, kind) && crashes.some(one => one.error === task.error)
   if (previous.some(task => isAlike(task) && task.stateAt > workedAt)) return true
   // A crash loop soon deletes those tasks. But a program that is killed at its memory limit is also killed at a lower one.
-  return workedAt === 0 && hasOnlyMoreMemory(entry.service) && crashes.some(({ exitCode }) => exitCode === EXIT_SIGKILL)
-})
+  return workedAt === 0 && crashes.some(({ exitCode }) => exitCode === EXIT_SIGKILL) && hasOnlyMoreMemory(service)
+}
+
+/**
+ * Whether the tasks fail on a mount that the previous version has too. A rollback still helps if it keeps tasks that run, or
+ * restores another placement.
+ */
+function hasSameMountFault({ service }: ClusterService, crashes: readonly Task[], previous: readonly Task[]): boolean {
+  if (crashes.some(task => failsByOldVolume(task, service))) return true
+  const old = readPreviousVersion(service)
+  const keepsTask = previous.some(({ state, desired }) => state === 'running' && desired === 'running')
+  if (keepsTask || old.template.placement !== service.template.placement) return false
+  return crashes.length > 0 && crashes.every(task => isRejectedForKeptMount(task, service, old))
+}
 
 /** The node ignores the options in the spec, so it fails alike with each version that has this volume. */
 function failsByOldVolume({ error }: Task, service: Service): boolean {
@@ -106,26 +135,30 @@ function failsByOldVolume({ error }: Task, service: Service): boolean {
 }
 
 /**
- * Judges the version that a rollback has left, if the tasks of that rollback crash: an old program may be unable to read
- * newer data. `unknown`: no task shows whether it has worked. `null` if a second rollback is no fix.
+ * The last image that has worked, with the digest of its task, if later ones fail. `null` if it is the present one, if it
+ * has crashed since, or if another image would not help.
  */
-export const judgeRolledBackVersion = memoizeLast(
-  (entry: ClusterService, cluster: Cluster, seen: readonly Task[]): 'worked' | 'unknown' | null => {
-    const { service, kind } = entry
-    const now = cluster.snapshot.takenAt
-    // Swarm keeps that spec only after a rollback by hand.
-    const hasSpec = service.hasPreviousSpec && !haveSameTasks(readPreviousVersion(service), service)
-    if (!service.update?.state.startsWith('rollback') || !hasSpec || isOnlyForced(service)) return null
-    const crashes = listPresentCrashes(entry).filter(mayHaveRun)
-    if (crashes.length === 0 || judgeUpdate(entry, now) !== 'failing' || !isUpdateSuspect(entry, cluster)) return null
-    const tasks = listPreviousTasks(entry, seen)
-    if (tasks.some(task => hasCrashed(task, kind))) return null
-    return findLastWork(tasks, crashes, now) > 0 ? 'worked' : 'unknown'
-  },
-)
+export function findWorkingImage(entry: ClusterService, now: number, seen: SeenTasks): string | null {
+  const { service, kind } = entry
+  const crashes = listPresentCrashes(entry).filter(task => task.state !== 'rejected' || isMissingImage(task.error))
+  if (crashes.length === 0) return null
+  // An idle slot keeps its old tasks. After a longer break, Swarm may have deleted the tasks of a later image that has worked.
+  const since = findLastUpdateTime(service) - HOUR_MS
+  const tasks = listKnownTasks(entry, seen).toSorted((one, other) => other.createdAt - one.createdAt)
+  const last = tasks.find(
+    task => (isTerminal(task.state) || task.desired === 'running') && findLastWork([task], crashes, now) > since,
+  )
+  if (last === undefined) return null
+  const later = tasks.slice(0, tasks.indexOf(last))
+  if (later.some(task => task.image === last.image && hasCrashed(task, kind))) return null
+  // With other mounts, the old program may not find its data.
+  if (crashes.some(({ template }) => template.mounts !== last.template.mounts)) return null
+  // Without a digest, the tag of the present image names the failing build.
+  return [service.image, removeDigest(service.image)].includes(last.image) ? null : last.image
+}
 
 /** The tasks that have crashed or were rejected since the last update or rollback began. */
-const listPresentCrashes = ({ service, kind, slots }: ClusterService): readonly Task[] =>
+export const listPresentCrashes = ({ service, kind, slots }: ClusterService): readonly Task[] =>
   slots
     .flatMap(({ tasks }) => tasks)
     .filter(task => hasCrashed(task, kind) && task.createdAt >= (service.update?.startedAt ?? service.updatedAt))
@@ -167,7 +200,8 @@ function hasFailedSinceUpdate({ service, kind, slots }: ClusterService, now: num
  */
 export function findRollbackTarget(entry: ClusterService, now: number): Service | null {
   const { service, kind, running, desired } = entry
-  if (kind === 'job' || !hasVersionToReturnTo(service) || hasPreviousFailedAlike(entry, now, NONE_SEEN)) return null
+  if (kind === 'job' || !hasVersionToReturnTo(service)) return null
+  if (judgePreviousVersion(entry, now, NONE_SEEN) === 'fails-alike') return null
   const isUnfinished = hasUnfinishedUpdate(service) && judgeUpdate(entry, now) !== 'done'
   const isDown = kind === 'server' && running === 0 && desired > 0
   const hasNeverRun = isDown && judgeUpdate(entry, now, UPDATE_PROOF.downService) !== 'done'

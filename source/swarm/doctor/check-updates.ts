@@ -5,7 +5,7 @@ import { findIrregularServices } from '../cluster/notable.ts'
 import { findPendingCause } from '../cluster/pending-tasks.ts'
 import { explainMissingNodes } from '../cluster/placement.ts'
 import { findLastingBlocks, formatStuckTask } from '../cluster/shortage.ts'
-import { judgePausedUpdate } from '../cluster/update-condition.ts'
+import { judgePauseOutlook } from '../cluster/update-condition.ts'
 import { explainStoppedUpdate, findTaskThatStoppedUpdate } from '../cluster/update-progress.ts'
 import { findStalledUpdate, formatStalledUpdate, type StalledUpdate } from '../cluster/updates.ts'
 import { explainError } from '../errors/explain-error.ts'
@@ -25,7 +25,7 @@ export const checkUpdateStates = (cluster: Cluster): readonly CheckResult[] =>
 
 function reportPausedUpdate(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const { id, update } = service.service
-  const newTasks = judgePausedUpdate(service, cluster.snapshot.takenAt)
+  const newTasks = judgePauseOutlook(service, cluster.snapshot.takenAt)
   if (newTasks === null) return []
   return [
     {
@@ -105,6 +105,8 @@ export const UPDATE_EXPLANATIONS = {
       text: `The ${what} of ${first.name} is paused${message && `: ${message}`}`,
       why: {
         done: 'All tasks have run well since, but Swarm does not end the pause by itself',
+        promising:
+          'All tasks run the new version, and have outlived the failed one. It may have failed for another reason',
         working: `Old and new versions run side by side while the ${what} is paused`,
         failing: `Swarm does not continue the ${what} by itself`,
       }[newTasks],

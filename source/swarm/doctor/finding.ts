@@ -3,7 +3,7 @@ import type { ClusterService, StartupState } from '../cluster/cluster.ts'
 import type { MissingData } from '../cluster/local-data.ts'
 import type { ServiceKind } from '../cluster/service-kind.ts'
 import type { TaskEnd } from '../cluster/task-end.ts'
-import type { PausedUpdate } from '../cluster/update-condition.ts'
+import type { PauseOutlook } from '../cluster/update-condition.ts'
 import type { StalledUpdate } from '../cluster/updates.ts'
 import type { KnownFault } from '../network/known-faults.ts'
 import type { NodeHealth } from '../nodes/health.ts'
@@ -142,7 +142,7 @@ type FindingData =
       readonly kind: 'update-paused'
       readonly isRollback: boolean
       readonly message: string
-      readonly newTasks: PausedUpdate
+      readonly newTasks: PauseOutlook
     }
   /** Slots whose old task runs while the new one can't start. */
   | {

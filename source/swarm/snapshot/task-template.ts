@@ -16,6 +16,8 @@ export type TaskTemplate = {
   readonly version: string
   /** Equal for equal placements. */
   readonly placement: string
+  /** Equal for equal mounts. Like `version`, it may be a hash of secret values. */
+  readonly mounts: string
   /** Whether Swarm also restarts a task that exits with 0. */
   readonly isAlwaysRestarted: boolean
   readonly isNeverRestarted: boolean
@@ -61,6 +63,7 @@ function createTemplate(spec: ApiTaskSpec): TaskTemplate {
   return {
     version: hashSettings(rest),
     placement: hashSettings(Placement),
+    mounts: hashSettings(Mounts),
     isAlwaysRestarted: condition === 'any',
     isNeverRestarted: condition === 'none',
     restartDelayMs: restart.delayMs,

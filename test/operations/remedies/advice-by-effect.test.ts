@@ -71,7 +71,7 @@ describe('a rollback', () => {
 
   test('of an old update is not offered, but its facts are shown, and its key works', () => {
     const app = why(updated(21 * DAY_MS))
-    assert.match(frameOf(app.state), /updated 21 d ago; the previous image is app:0/)
+    assert.match(frameOf(app.state), /changed +21 d ago: image app 0 → 1/)
     assert.doesNotMatch(frameOf(app.state), /roll|after the update/)
     assert.match(frameOf(app.press('u').state), /Roll app back\?.*Undoes an update from 21 d ago/s)
   })

@@ -49,7 +49,8 @@ describe('a rollback', () => {
   function updated(State, tasks = [crash], previous = { image: 'app:0' }) {
     return swarmOf([], [service('app', { previous, update: { State, StartedAt: timeAgo(10 * MINUTE_MS) } })], tasks)
   }
-  const [paused, completed] = [updated('paused'), updated('completed')]
+  const [paused, completed] = ['paused', 'completed'].map(state => updated(state, [crash, worked]))
+  const IF_CAUSE = 'If the last update is the cause, roll it back'
 
   for (const [rule, expected, cluster, proposals, context = FOR_APP] of [
     ['is added first if a paused update fails', [URGENT, 'Other'], paused, [other]],
@@ -64,7 +65,20 @@ describe('a rollback', () => {
       ]),
       [other],
     ],
-    ['keeps its place if the update is not paused', ['Other', 'Roll back'], completed, [other, goBack]],
+    [
+      'has a condition if no task shows that the previous version has worked',
+      ['Roll back first, if the previous version has worked', 'Other'],
+      updated('paused'),
+      [other],
+    ],
+    ['comes first with a condition if the update has completed', [IF_CAUSE, 'Other'], completed, [other, goBack]],
+    ['is not added if the update has completed', ['Other'], completed, [other]],
+    [
+      'of an update that has worked is an alternative to an earlier change',
+      ['Change', `Or i${IF_CAUSE.slice(1)}`],
+      updated('completed', [crash, task('running', 9 * MINUTE_MS, 9 * MINUTE_MS, { slot: 2 }), worked]),
+      [manualRemedy('other', 'Change', '', { kind: 'force-update', serviceId: 'any', name: 'app' }), goBack],
+    ],
     ['is dropped if it leads to the same version', ['Other'], updated('paused', [crash], {}), [other, goBack]],
     ['is dropped if the advice is not for a service', ['Other'], paused, [other, goBack], {}],
     [
@@ -83,10 +97,10 @@ describe('a rollback', () => {
     test(rule, () => assert.deepEqual(apply(cluster, proposals, context), expected))
   }
 
-  test('is not urgent if the old version has crashed alike, and only a deleted task shows its recovery', () => {
+  test('is advised if the old version has crashed alike, and only a deleted task shows its recovery', () => {
     const oldCrash = task('failed', 2 * DAY_MS, 2 * DAY_MS - 2_000, { ...EXIT_1, image: 'app:0' })
-    const context = { ...FOR_APP, seen: updated('paused', [worked]).snapshot.tasks }
-    assert.deepEqual(apply(updated('paused', [crash, oldCrash]), [other, goBack], context), ['Other', 'Roll back'])
+    const context = { ...FOR_APP, seen: () => updated('paused', [worked]).snapshot.tasks }
+    assert.deepEqual(apply(updated('paused', [crash, oldCrash]), [other, goBack], context), ['Roll back', 'Other'])
   })
 })
 

@@ -5,17 +5,31 @@ import { applyCommand, changesSwarm } from '../../helpers/operations/apply-comma
 import { readSlot } from './judge-advice.ts'
 import { isBadVersion, LABELS } from './play-past.ts'
 
+/** The commands that a reader runs before a remedy. An alternative has only the steps that prepare it. */
+export function listStepsBefore({ instruction }, before) {
+  const isAlternative = words => words.startsWith('Or ')
+  const lastChoice = before.findLastIndex(one => !one.instruction.startsWith('First '))
+  if (isAlternative(instruction)) return before.slice(lastChoice + 1).filter(({ command }) => changesSwarm(command))
+  const branch = before.slice(
+    Math.max(
+      0,
+      before.findLastIndex(one => isAlternative(one.instruction)),
+    ),
+  )
+  return branch.filter(({ command }) => changesSwarm(command))
+}
+
+export function runCommands(swarm, remedies) {
+  for (const [index, { command }] of remedies.entries()) {
+    if (index > 0) swarm.pass(MINUTE_MS / 2)
+    applyCommand(swarm, command)
+  }
+}
+
 /** Returns a function for each way to follow the remedy. `subject`: the name of its service or node. */
-export function listWaysToFollow({ effect, command, instruction }, subject, stepBefore) {
-  if (changesSwarm(command) && instruction.startsWith('Then'))
-    return [
-      swarm => {
-        applyCommand(swarm, stepBefore.command)
-        swarm.pass(MINUTE_MS / 2)
-        applyCommand(swarm, command)
-      },
-    ]
-  if (changesSwarm(command)) return [swarm => applyCommand(swarm, command)]
+export function listWaysToFollow(remedy, subject, steps) {
+  const { effect, command, instruction } = remedy
+  if (changesSwarm(command)) return [swarm => runCommands(swarm, [...steps, remedy])]
   const labelled = findNodeToLabel(instruction)
   if (labelled) return [swarm => swarm.changeNode(labelled, { Labels: LABELS })]
   const nodes = [...new Set(instruction.match(/\bnode\d\b/g) ?? subject.match(/^node\d$/) ?? [])]

@@ -10,7 +10,7 @@ import { createSequence } from '../../../source/operations/sequence.ts'
 import { applyCommand, changesSwarm } from '../../helpers/operations/apply-command.ts'
 import { carryOut } from '../../helpers/operations/carry-out.ts'
 import { rehearseOn } from '../../helpers/planning-builders.ts'
-import { findNodeToLabel } from './follow-advice.ts'
+import { findNodeToLabel, runCommands } from './follow-advice.ts'
 import { readSlot } from './judge-advice.ts'
 import { isBadVersion, LABELS } from './play-past.ts'
 
@@ -19,6 +19,12 @@ const listRuns = ({ log }, service) =>
 
 const isRunning = (swarm, service) =>
   listRuns(swarm, service).some(({ to, isBadVersion }) => to === null && !isBadVersion)
+
+/** A client without its server runs for a moment, again and again. */
+const isSteady = (swarm, service) =>
+  listRuns(swarm, service).some(
+    ({ from, to, isBadVersion }) => to === null && !isBadVersion && swarm.simulator.world.now - from > MINUTE_MS,
+  )
 
 function continueCopy(swarm, change) {
   const copy = swarm.copy()
@@ -35,7 +41,7 @@ export function judgeOutage(swarm, remedy) {
     if (
       !isRunning(swarm, Name) ||
       isRunning(after, Name) ||
-      !isRunning(
+      !isSteady(
         continueCopy(swarm, () => {}),
         Name,
       )
@@ -43,11 +49,26 @@ export function judgeOutage(swarm, remedy) {
       return []
     const sentences = formatRemedy(remedy).split('. ')
     const warnings = sentences.filter(
-      one => one.includes(Name) && /stays? down|may fail too|failing tasks may/.test(one),
+      one => one.includes(Name) && /stays? down|may fail too|failing tasks may|which does not run/.test(one),
     )
     const isWarned = warnings.some(one => !one.includes('if it fails') || isBadVersion(TaskTemplate))
     return isWarned ? [] : `${Name} stays down after: ${formatRemedy(remedy)}: ${remedy.command}`
   })
+}
+
+/** A rollback without "if" must lead to a version that runs. Its warning may say that no node can take it. */
+export function judgeCertainRollback(swarm, remedy, steps, count) {
+  const [, service] = /^docker service rollback (\w+)/.exec(remedy.command) ?? []
+  if (service === undefined) return []
+  const isCertain = !/\bif\b/i.test(remedy.instruction)
+  count(`rollback ${isCertain ? 'without' : 'with'} if`)
+  if (!isCertain) return []
+  const after = continueCopy(swarm, copy => runCommands(copy, [...steps, remedy]))
+  const { TaskTemplate, Mode } = after.call('GET', `/services/${service}`).value.Spec
+  const isExcused = Mode.Replicated?.Replicas === 0 || /stays? down/.test(formatRemedy(remedy))
+  return !isBadVersion(TaskTemplate) && (isSteady(after, service) || isExcused)
+    ? []
+    : [`${service} does not run after: ${formatRemedy(remedy)}`]
 }
 
 /** The operations that Enter starts for a fix, or that a user starts for its sentence about a label. */

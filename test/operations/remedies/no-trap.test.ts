@@ -19,7 +19,7 @@ import { readingOf } from '../../helpers/planning-builders.ts'
 import { HAS_USUAL_CASES, SEED, seeded } from '../../helpers/properties.ts'
 import { driveSwarm } from '../../helpers/simulated-swarm.ts'
 import { startScenario } from '../../helpers/simulator/scenario-run.ts'
-import { listWaysToFollow } from './follow-advice.ts'
+import { listStepsBefore, listWaysToFollow } from './follow-advice.ts'
 import {
   findRequiredProblem,
   hasDoubtfulReport,
@@ -29,8 +29,8 @@ import {
   listPinnedNodes,
   readSlot,
 } from './judge-advice.ts'
-import { judgeOutage, judgeRedNotes } from './judge-first-fix.ts'
-import { playStory, story, storyOfMove } from './play-past.ts'
+import { judgeCertainRollback, judgeOutage, judgeRedNotes } from './judge-first-fix.ts'
+import { playStory, story, storyOfDeploy, storyOfMove } from './play-past.ts'
 
 const SEEDS = [SEED, SEED + 1, SEED + 2]
 
@@ -178,22 +178,38 @@ function judgeConfirmations(swarm, cluster) {
 /** The label of a tip moves nothing until the labelled node is away. */
 const drainLabelledNode = swarm => swarm.hasNode('node2') && swarm.changeNode('node2', { Availability: 'drain' })
 
-const listOffers = cluster =>
-  diagnoseWithMaintenance(cluster, EMPTY_CONTEXT).flatMap(finding =>
-    finding.subjects.flatMap(subject =>
-      findRemedies(finding, subject, cluster).map((remedy, index, all) => ({
-        finding,
-        remedy,
-        before: all.slice(0, index),
-        subject: subject.name.split('.')[0],
-      })),
-    ),
+/** The fixes of `status`, and those of a dashboard that has watched the last deploy. */
+function listOffers({ log }, cluster) {
+  const listed = new Set(cluster.snapshot.tasks.map(({ id }) => id))
+  const seen = ({ service }) =>
+    [...log.seen.values()].filter(task => task.serviceId === service.id && !listed.has(task.id))
+  return diagnoseWithMaintenance(cluster, EMPTY_CONTEXT).flatMap(finding =>
+    finding.subjects.flatMap(subject => {
+      const lists = [undefined, ...(log.seen.size > 0 ? [seen] : [])].map(one =>
+        findRemedies(finding, subject, cluster, one),
+      )
+      return [...new Map(lists.map(list => [list.map(formatRemedy).join(), list])).values()].flatMap(list =>
+        list.map((remedy, index) => ({
+          finding,
+          remedy,
+          before: list.slice(0, index),
+          subject: subject.name.split('.')[0],
+        })),
+      )
+    }),
   )
+}
+
+const judgeRollbacks = (swarm, cluster, count) =>
+  listOffers(swarm, cluster).flatMap(({ remedy, before }) => {
+    for (const [, words] of remedy.instruction.matchAll(/^(Return to|First find out why|Resume it if)/g)) count(words)
+    return judgeCertainRollback(swarm, remedy, listStepsBefore(remedy, before), count)
+  })
 
 /** The first fix of each finding, apart from those that only look. */
 function judgeFirstFixes(swarm, cluster, count) {
   const isChange = ({ effect }) => effect !== 'look'
-  const firsts = listOffers(cluster).filter(({ remedy, before }) => isChange(remedy) && !before.some(isChange))
+  const firsts = listOffers(swarm, cluster).filter(({ remedy, before }) => isChange(remedy) && !before.some(isChange))
   return [
     ...new Map(firsts.map(offer => [`${offer.remedy.instruction} ${offer.remedy.command}`, offer])).values(),
   ].flatMap(({ finding, remedy }) =>
@@ -205,10 +221,12 @@ function judgeFirstFixes(swarm, cluster, count) {
 
 function judgeRemedies(swarm, cluster, count) {
   const harmsAnyway = listHarms(swarm)
-  return listOffers(cluster).flatMap(({ finding: { kind, severity }, remedy, before, subject }) =>
-    listWaysToFollow(remedy, subject, before.at(-1)).flatMap(follow => {
+  return listOffers(swarm, cluster).flatMap(({ finding: { kind, severity }, remedy, before, subject }) =>
+    listWaysToFollow(remedy, subject, listStepsBefore(remedy, before)).flatMap(follow => {
       count(changesSwarm(remedy.command) ? `command for ${kind}` : `sentence: ${remedy.effect}`)
-      const text = [...(remedy.instruction.startsWith('Then') ? before : []), remedy].map(formatRemedy).join('. ')
+      const text = [...(remedy.instruction.startsWith('Then') ? before : listStepsBefore(remedy, before)), remedy]
+        .map(formatRemedy)
+        .join('. ')
       const followAndDrain = copy => {
         follow(copy)
         drainLabelledNode(copy)
@@ -234,6 +252,7 @@ function judgeStories(t, stories, judge, minimums) {
   const faults = stories.flatMap((input, index) => {
     const swarm = playStory(input)
     if (input.retry) count(`second try: ${input.retry.kind}`)
+    if (input.lastDeploy) count(`deploy: ${input.lastDeploy.kind}`)
     return judge(swarm, clusterOf(readingOf(swarm)), count).map(fault => `swarm ${index}: ${fault}`)
   })
   for (const [name, times] of [...counts].toSorted()) t.diagnostic(`${name}: ${times}`)
@@ -244,7 +263,9 @@ function judgeStories(t, stories, judge, minimums) {
 
 test('on swarms with a random past, advice names the true place of the data, and no step harms without saying so', t => {
   const judge = (...input) =>
-    [judgeData, judgeConfirmations, judgeRemedies, judgeFirstFixes].flatMap(judgeOne => judgeOne(...input))
+    [judgeData, judgeConfirmations, judgeRemedies, judgeFirstFixes, judgeRollbacks].flatMap(judgeOne =>
+      judgeOne(...input),
+    )
   judgeStories(t, fc.sample(story, seeded(200)), judge, {
     'confirmation of a first fix': 200,
     'sentence: bring-back': 40,
@@ -256,6 +277,17 @@ test('on swarms with a random past, advice names the true place of the data, and
     'command for single-manager': 15,
     'command for update-blocked': 15,
     'command for update-paused': 20,
+  })
+})
+
+test('after a deploy, no step harms without saying so, and a rollback without a condition leads to a version that runs', t => {
+  const judge = (...input) => [judgeRemedies, judgeFirstFixes, judgeRollbacks].flatMap(judgeOne => judgeOne(...input))
+  judgeStories(t, fc.sample(storyOfDeploy, seeded(60)), judge, {
+    'rollback without if': 10,
+    'rollback with if': 10,
+    'Return to': 4,
+    'First find out why': 2,
+    'Resume it if': 2,
   })
 })
 

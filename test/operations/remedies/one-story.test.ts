@@ -181,9 +181,9 @@ describe('a rollback to a version that fails in the same way', () => {
     ['exit:2', true],
   ]) {
     test(`${isAdvised ? 'differs from one with another error' : 'is not advised if its tasks show that'}`, () => {
-      const swarm = swarmWith(boundSpec('app'))
+      const swarm = swarmWith(boundSpec('app', { image: 'crash:1' }), 0)
       setHistoryLimit(swarm, 50)
-      for (const one of ['crash:1', image]) deploy(swarm, one)
+      deploy(swarm, image)
       assert.equal(listCommands(swarm).includes(ROLLBACK), isAdvised)
     })
   }

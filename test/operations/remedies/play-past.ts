@@ -20,6 +20,10 @@ function createImages(crashMs: number) {
     'built:1': { onlyOn: ['node2'] },
     'crash:1': exits(1),
     'quit:1': exits(0),
+    'stumble:1': {
+      exit: { chance: 1, afterMs: [1_000, 1_000], code: 1 },
+      exitPattern: [true, ...Array(500).fill(false)],
+    },
     'wiki:1': { ...exits(1), exitPattern: [true, ...Array(500).fill(false)] },
   }
 }
@@ -49,11 +53,18 @@ const SERVICES = {
   agent: { replicas: 'global', constraints: ['node.role==worker'] },
 }
 
+/** client crashes while server is down. Only the stories of deploys have them. */
+const PEERS = {
+  server: { volume: 'server', constraints: ['node.hostname==node3'], network: 'back' },
+  client: { constraints: ['node.hostname!=node3'], network: 'back' },
+}
+
 function createSpec(name) {
-  const { volume, hostPort, ...options } = SERVICES[name]
+  const { volume, hostPort, network, ...options } = SERVICES[name] ?? PEERS[name]
   const spec = serviceSpec(name, { image: 'app:1', ...options })
   spec.Labels['com.docker.stack.namespace'] = name
   if (volume) spec.TaskTemplate.ContainerSpec.Mounts = [{ Type: 'volume', Source: volume, Target: '/data' }]
+  if (network) spec.TaskTemplate.Networks = [{ Target: network }]
   if (hostPort)
     spec.EndpointSpec.Ports = [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: hostPort, PublishMode: 'host' }]
   return spec
@@ -248,6 +259,55 @@ const SECOND_TRIES = {
   },
 }
 
+/** Lets time pass under the eyes of a dashboard, which keeps the tasks that Swarm deletes. */
+function watch(swarm, ms) {
+  for (let passed = 0; passed < ms; passed += 15_000) {
+    swarm.pass(15_000)
+    for (const task of readCluster(swarm).snapshot.tasks) swarm.log.seen.set(task.id, task)
+  }
+}
+
+const deployWith = (swarm, service, Image, change) =>
+  changeTemplate(swarm, service, old => ({ ContainerSpec: { ...old.ContainerSpec, Image }, ...change(old) }))
+
+const TARGETS = ['db', 'db', 'queue', 'store', 'front', 'api', 'agent']
+
+/** Like `SECOND_TRIES`. The last update is the cause of some of these, and only looks like it in others. */
+const DEPLOYS = {
+  'a bad image and a constraint': {
+    services: ['db', 'db', 'queue', 'front'],
+    play: (swarm, { service, node }) =>
+      deployWith(swarm, service, 'crash:1', ({ Placement }) => ({
+        Placement: { ...Placement, Constraints: [...(Placement.Constraints ?? []), `node.hostname==${node}`] },
+      })),
+  },
+  'a good image and a low limit': {
+    services: TARGETS,
+    play: (swarm, { service }) =>
+      deployWith(swarm, service, 'app:2', () => ({ Resources: { Limits: { MemoryBytes: NEEDED_BYTES / 2 } } })),
+  },
+  'two bad deploys': {
+    services: TARGETS,
+    play: (swarm, event) => {
+      deploy('crash:1')(swarm, event)
+      watch(swarm, event.crashMs + MINUTE_MS / 2)
+      deployWith(swarm, event.service, event.durationMs > HOUR_MS ? 'typo:1' : 'crash:1', () => ({ ForceUpdate: 99 }))
+    },
+  },
+  'a good update that pauses': { services: TARGETS, play: deploy('stumble:1') },
+  'a client whose server goes down': {
+    services: ['client'],
+    play: (swarm, event) => {
+      const hasWorked = event.durationMs > 5 * MINUTE_MS
+      if (!hasWorked) switchOff(swarm, { node: 'node3' })
+      deploy('app:2')(swarm, event)
+      if (!hasWorked) return
+      swarm.pass(10 * MINUTE_MS)
+      swarm.switchOff('node3')
+    },
+  },
+}
+
 /** The rule about data counts in minutes, hours and days. These durations lie between its limits. */
 const duration = fc.constantFrom(40_000, 5 * MINUTE_MS, 20 * MINUTE_MS, 3 * HOUR_MS, 14 * HOUR_MS, 30 * HOUR_MS)
 
@@ -294,6 +354,27 @@ export const storyOfMove = fc
     retry: null,
   }))
 
+/** A story that ends with a deploy, and the time after it. */
+export const storyOfDeploy = fc
+  .record({
+    base: story,
+    kind: fc.constantFrom(...Object.keys(DEPLOYS)),
+    nodes: fc.constantFrom([1, 2], [1, 3], [3, 0], [3, 2]),
+    crashMs: fc.constantFrom(1_000, 1_000, 3_000, 8_000, 25_000, 70_000),
+    durationMs: duration,
+    watchMs: fc.constantFrom(15_000, MINUTE_MS, 3 * MINUTE_MS),
+    index: fc.nat(),
+  })
+  .map(({ base, kind, nodes, crashMs, index, ...times }) => ({
+    ...base,
+    nodes,
+    crashMs,
+    past: base.past.slice(0, 1),
+    trouble: [],
+    retry: null,
+    lastDeploy: { kind, name: DEPLOYS[kind].services[index % DEPLOYS[kind].services.length], ...times },
+  }))
+
 export function playStory({
   seed,
   nodes: [managers, workers],
@@ -305,6 +386,7 @@ export function playStory({
   past,
   trouble,
   retry,
+  lastDeploy = null,
 }) {
   const swarm = watchWorld(
     simulatedSwarm({ seed, managers, workers, strangers: 1, images: createImages(crashMs) }).simulator.world,
@@ -312,6 +394,12 @@ export function playStory({
   const services = [
     ...new Set([first, ...others, ...(first === 'store' ? ['cache'] : []), ...(retry ? [retry.name] : [])]),
   ]
+  if (lastDeploy)
+    services.push(
+      ...[lastDeploy.name, ...(lastDeploy.name === 'client' ? ['server'] : [])].filter(
+        name => !services.includes(name),
+      ),
+    )
   const resolve = event => {
     const service = services[event.service % services.length]
     const task = swarm.tasks(service).find(({ Status }) => Status.State === 'running')
@@ -320,6 +408,7 @@ export function playStory({
   }
   setHistoryLimit(swarm, historyLimit)
   swarm.changeNode('node2', { Labels: LABELS })
+  if (services.includes('client')) swarm.call('POST', '/networks/create', { Name: 'back', Driver: 'overlay' })
   for (const name of services) swarm.create(createSpec(name))
   swarm.pass(ageMs)
   for (const event of past) {
@@ -334,6 +423,14 @@ export function playStory({
     TROUBLE[event.kind](swarm, resolve(event))
     swarm.pass(2 * MINUTE_MS)
   }
+  if (lastDeploy) {
+    swarm.log.hasClient = lastDeploy.name === 'client'
+    DEPLOYS[lastDeploy.kind].play(
+      swarm,
+      resolve({ ...lastDeploy, service: services.indexOf(lastDeploy.name), node: null }),
+    )
+    watch(swarm, lastDeploy.watchMs)
+  }
   return swarm
 }
 
@@ -344,9 +441,12 @@ export const isBadVersion = ({ ContainerSpec, Resources }) =>
 /**
  * Drives a world, and logs its tasks, also those that Swarm deletes. `log.tasks`, by ID: each task with the times `from`
  * and `to` of its run, which are `null` until they have come. `log.stops`, by service: the last stop of its stack.
- * `log.rejoined`: the machines that have left and joined again.
+ * `log.rejoined`: the machines that have left and joined again. `log.seen`: the tasks that `watch` has read.
  */
-export function watchWorld(world, log = { tasks: new Map(), stops: new Map(), rejoined: new Set() }) {
+export function watchWorld(
+  world,
+  log = { tasks: new Map(), stops: new Map(), rejoined: new Set(), seen: new Map(), hasClient: false },
+) {
   const hostnameOf = id => world.swarms.s0.nodes[id]?.description.hostname
   const endRun = task => {
     if (task.from !== null) task.to ??= world.now
@@ -376,9 +476,22 @@ export function watchWorld(world, log = { tasks: new Map(), stops: new Map(), re
       for (const change of changes) if (change.kind === 'task') logTask(change)
     }),
   )
+  const listRunning = name =>
+    [...log.tasks].flatMap(([id, { service, from, to }]) =>
+      service === name && from !== null && to === null ? id : [],
+    )
+  const passWithClient = ms => {
+    for (let passed = 0; passed < ms; passed += 3_000) {
+      swarm.pass(3_000)
+      if (listRunning('server').length > 0) continue
+      for (const taskId of listRunning('client'))
+        swarm.simulator.inject({ kind: 'kill-container', taskId, exitCode: 1 })
+    }
+  }
   return {
     ...swarm,
     log,
+    pass: ms => (log.hasClient ? passWithClient(ms) : swarm.pass(ms)),
     hostnameOf,
     hasNode: name => Object.keys(world.swarms.s0.nodes).some(id => hostnameOf(id) === name),
     copy: () => watchWorld(structuredClone(world), structuredClone(log)),

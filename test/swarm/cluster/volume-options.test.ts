@@ -106,9 +106,9 @@ describe('the error of a mount', () => {
     assert.doesNotMatch(advice, /roll.?back|roll it back|Check that the server runs/i)
   })
 
-  test('with the present address keeps its own fixes', () => {
+  test('with the present address keeps its own fixes, and gets no rollback to the same mount', () => {
     const advice = adviseAfter({ Env: ['A=1'] })
     assert.match(advice, /can't reach the file server 192\.0\.2\.10/)
-    assert.match(advice, /docker service rollback/)
+    assert.doesNotMatch(advice, /docker service rollback/)
   })
 })

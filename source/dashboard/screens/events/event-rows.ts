@@ -1,12 +1,15 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
-import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { formatAge, formatShortImage } from '../../../swarm/cluster/docker-format.ts'
+import { formatAgeInMinutes, formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import { groupByCause, toFailureFacts } from '../../../swarm/cluster/failure-series.ts'
 import { formatLoss, shortenPullError } from '../../../swarm/cluster/task-end.ts'
+import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
+import { wasRolledBack } from '../../../swarm/cluster/versions.ts'
 import { hasFailed } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
+import type { Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
+import { knownNetworksOf } from '../../state/address-use.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import { isRoutine } from '../../state/journal.ts'
 import type { JournalEntry } from '../../state/observations.ts'
@@ -14,20 +17,24 @@ import { currentView } from '../../state/screen.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import type { TaskHistory } from '../../state/task-history.ts'
+import { findChangeTime, listLastChanges, summariseLastChange } from '../service/change-summary.ts'
 
 export type EventRow = JournalEntry | EarlierEvent
 
-/**
- * The creation or the failure of a task before the first reading. `at`: by the swarm's clock. `lostTasks`: the tasks that
- * were lost together with this one, itself included.
- */
-export type EarlierEvent = {
+/** An event before the first reading. `at`: by the swarm's clock. */
+export type EarlierEvent = EarlierTaskEvent | EarlierChange
+
+/** The creation or the failure of a task. `lostTasks`: the tasks that were lost together with this one, itself included. */
+type EarlierTaskEvent = {
   readonly kind: 'earlier'
   readonly at: number
   readonly task: Task
   readonly isFailure: boolean
   readonly lostTasks?: readonly Task[]
 }
+
+/** The last change of a service. Swarm keeps no older one. */
+type EarlierChange = { readonly kind: 'earlier'; readonly at: number; readonly service: Service }
 
 /** The journal, then the earlier events, the newest first. Only the events screen has routine events. */
 export function listEventRows(state: State): readonly EventRow[] {
@@ -44,10 +51,20 @@ const MAX_TASKS_ON_OVERVIEW = 2_000
 /** `at`: by the clock of the journal. */
 export const toSwarmTime = (state: State, at: number): number => at - displayNow(state) + swarmNow(state)
 
-export function formatEarlierEvent(
-  { task, isFailure, lostTasks }: EarlierEvent,
-  { swarm: { reading } }: State,
-): string {
+export const formatEarlierEvent = (event: EarlierEvent, state: State): string =>
+  'service' in event ? formatChange(event.service, state) : formatTaskEvent(event, state)
+
+/** A scale has the words of the journal. Events can be copied, so other changes leave out values that may be secrets. */
+function formatChange(service: Service, state: State): string {
+  const { name, mode } = service
+  const old = readPreviousVersion(service).mode
+  const isScaled = old.kind === 'replicated' && mode.kind === 'replicated' && old.replicas !== mode.replicas
+  if (isScaled && listLastChanges(service).length === 1) return `${name} scaled ${old.replicas} → ${mode.replicas}`
+  const changes = summariseLastChange(service, knownNetworksOf(state))?.recorded ?? 'no setting changed'
+  return `${name} ${wasRolledBack(service) ? 'rolled back' : 'updated'}: ${changes}`
+}
+
+function formatTaskEvent({ task, isFailure, lostTasks }: EarlierTaskEvent, { swarm: { reading } }: State): string {
   if (reading === null) return ''
   if (lostTasks !== undefined && task.lostWith !== null) {
     const names = lostTasks.map(lost => formatTaskName(lost, reading.cluster))
@@ -60,12 +77,7 @@ export function formatEarlierEvent(
     : `${name} created${node} with ${formatShortImage(task.image)}`
 }
 
-/** Seconds would redraw the row in each frame. */
-export function formatEventAge({ at }: EarlierEvent, state: State): string {
-  const now = swarmNow(state)
-  if (now - at >= 2 * MINUTE_MS) return formatAge(at, now)
-  return now - at < MINUTE_MS ? '<1 min ago' : '1 min ago'
-}
+export const formatEventAge = ({ at }: EarlierEvent, state: State): string => formatAgeInMinutes(at, swarmNow(state))
 
 const newestFirst = memoize((journal: readonly JournalEntry[]) => journal.toReversed())
 const withoutRoutine = memoize((journal: readonly JournalEntry[]) =>
@@ -81,20 +93,24 @@ const listEarlierEvents = memoizeLast((services: readonly ClusterService[], hist
   const events = services
     .flatMap(entry => [...observedTasksBySlot(history, entry).values()])
     .flatMap(tasks => listTaskEvents(tasks, history.firstReadAt))
-  const isLoss = ({ task, isFailure }: EarlierEvent) => isFailure && toFailureFacts(task).lostWith !== null
+  const isLoss = ({ task, isFailure }: EarlierTaskEvent) => isFailure && toFailureFacts(task).lostWith !== null
   const losses = groupByCause(events.filter(isLoss), ({ task }) => toFailureFacts(task)).map(group => ({
     ...group[0],
     lostTasks: group.map(({ task }) => task),
   }))
-  return [...events.filter(event => !isLoss(event)), ...losses].sort((one, other) => other.at - one.at)
+  const changes = services.flatMap(({ service }): readonly EarlierChange[] => {
+    const at = findChangeTime(service)
+    return service.hasPreviousSpec && at < history.firstReadAt ? [{ kind: 'earlier', at, service }] : []
+  })
+  return [...events.filter(event => !isLoss(event)), ...losses, ...changes].sort((one, other) => other.at - one.at)
 })
 
 /** The journal has the failure of each task that was seen before its end, however old the failure is. */
-const listTaskEvents = memoizeLast((tasks: readonly ObservedTask[], before: number): readonly EarlierEvent[] =>
+const listTaskEvents = memoizeLast((tasks: readonly ObservedTask[], before: number): readonly EarlierTaskEvent[] =>
   tasks
     .filter(({ task }) => task.createdAt < before)
     .flatMap(({ task }) => {
-      const created: EarlierEvent = { kind: 'earlier', at: task.createdAt, task, isFailure: false }
+      const created: EarlierTaskEvent = { kind: 'earlier', at: task.createdAt, task, isFailure: false }
       const isFailure = hasFailed(task) || task.lostWith === 'engine'
       const isUnseenFailure = isFailure && task.sighting.earlier === null && task.stateAt < before
       return isUnseenFailure ? [{ ...created, at: task.stateAt, isFailure: true }, created] : [created]

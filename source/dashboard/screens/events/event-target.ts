@@ -12,7 +12,11 @@ import type { EventRow } from './event-rows.ts'
  * screen.
  */
 export function findEventScreen(entry: EventRow, cluster: Cluster): ScreenRef | null {
-  if (entry.kind === 'earlier') return findSlotScreen(formatTaskName(entry.task, cluster), cluster)
+  if (entry.kind === 'earlier') {
+    return 'service' in entry
+      ? screenOf({ kind: 'service', id: entry.service.id })
+      : findSlotScreen(formatTaskName(entry.task, cluster), cluster)
+  }
   if (entry.kind === 'happening') {
     const [task = '', secondTask] = entry.repeated?.tasks ?? []
     if (secondTask !== undefined && 'lostWith' in entry.happening) return findNodeScreen(entry.happening.node, cluster)
@@ -66,7 +70,8 @@ function findNodeScreen(name: string, { nodes }: Cluster): ScreenRef | null {
 
 /** The object that an event is about, found by its name. `null` if it no longer exists. */
 export function findEventObject(entry: EventRow, cluster: Cluster): Ref<ObjectKind> | null {
-  if (entry.kind === 'earlier') return { kind: 'task', id: entry.task.id }
+  if (entry.kind === 'earlier')
+    return 'service' in entry ? { kind: 'service', id: entry.service.id } : { kind: 'task', id: entry.task.id }
   if (entry.kind === 'operation') {
     const { operation } = entry
     if ('nodeId' in operation) return { kind: 'node', id: operation.nodeId }

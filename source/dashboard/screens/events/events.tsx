@@ -33,7 +33,7 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
   isCounted: true,
   command: { aliases: ['event', 'ev', 'timeline'], argument: null, description: 'events' },
   rows: listEventRows,
-  idOf: row => (row.kind === 'earlier' ? `${row.task.id} ${row.isFailure ? 'failed' : 'created'}` : String(row.number)),
+  idOf: row => (row.kind === 'earlier' ? idOfEarlierEvent(row) : String(row.number)),
   fieldsOf: (row, state) =>
     row.kind === 'earlier'
       ? { name: formatEarlierEvent(row, state), time: formatEventAge(row, state) }
@@ -49,6 +49,10 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
   copies: (row, state) => (row.kind === 'earlier' ? formatEarlierEvent(row, state) : describeEntry(row).text),
   empty: 'No events yet',
   Component: Events,
+}
+
+function idOfEarlierEvent(event: EarlierEvent): string {
+  return 'service' in event ? event.service.id : `${event.task.id} ${event.isFailure ? 'failed' : 'created'}`
 }
 
 /** The tasks and nodes that the text of an event may only count. A filter still finds them. */
@@ -90,7 +94,7 @@ const AGE_COLUMNS = AGE_WIDTH + 1
 const GAP_ABOVE_AGES = ' '.repeat(AGE_COLUMNS - '00:00:00'.length)
 
 function drawEarlierEvent(state: State, event: EarlierEvent, width: number): Row {
-  const text = span(formatEarlierEvent(event, state), event.isFailure ? PLAIN : QUIET)
+  const text = span(formatEarlierEvent(event, state), 'service' in event || event.isFailure ? PLAIN : QUIET)
   return [
     span(formatEventAge(event, state).padEnd(AGE_COLUMNS), QUIET),
     ...typesetterOf(state).fitDomain([text], width - AGE_COLUMNS),

@@ -28,6 +28,7 @@ import {
 } from '../panels/panel.ts'
 import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
+import { explainNoTasks } from '../service/change-summary.ts'
 import { listOpenSettings } from '../service/service-details.ts'
 import { findShownService, hasService } from '../shown-service.ts'
 import { orderSlots } from '../slots/slot-order.ts'
@@ -72,7 +73,7 @@ const LANES: PanelDefinition<Lane, 'lanes'> = {
     return service === undefined ? null : screenOf({ kind: 'slot', serviceId: service.id, slot: key })
   },
   taskOf: (lane, state) => findTaskInLane(state, lane)?.task ?? null,
-  empty: 'No tasks yet',
+  empty: explainNoTasks,
   measure: measureLanes,
   timeScale: ({ state, area }) => arrangeLanes(state, area).picture.scale,
   Component: Lanes,

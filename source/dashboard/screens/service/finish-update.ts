@@ -1,7 +1,18 @@
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { listFixes, remediesForStuckTask } from '../../../operations/remedies/remedies-for-failure.ts'
-import { listWaysAroundOldTask, replaceReferenceRemedy } from '../../../operations/remedies/remedies-for-service.ts'
-import { manualRemedy, operationRemedy, type Proposal } from '../../../operations/remedies/remedy.ts'
+import {
+  listWaysAroundOldTask,
+  remediesForPausedUpdate,
+  replaceReferenceRemedy,
+} from '../../../operations/remedies/remedies-for-service.ts'
+import {
+  isRollback,
+  manualRemedy,
+  operationRemedy,
+  type Proposal,
+  type Remedy,
+  rollbackRemedy,
+} from '../../../operations/remedies/remedy.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { findTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import {
@@ -11,11 +22,12 @@ import {
   RECREATE_SERVICE_ADVICE,
 } from '../../../swarm/cluster/removed-references.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
-import { judgePausedUpdate } from '../../../swarm/cluster/update-condition.ts'
+import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
+import { judgePauseOutlook } from '../../../swarm/cluster/update-condition.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate, isShortAfterUpdate } from '../../../swarm/cluster/updates.ts'
 import { isPausedState, isUnfinishedUpdateState } from '../../../swarm/rules/update-states.ts'
-import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
+import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import { type Fact, factList } from '../../components/facts/fact.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
@@ -30,7 +42,7 @@ export type WayToFinish = 'roll-back' | 'resume-update' | 'force-update'
  */
 export function findWaysToFinish(entry: ClusterService, cluster: Cluster): readonly WayToFinish[] {
   if (findRemovedReference(entry) !== null || canBeMissingNetwork(entry)) return []
-  const paused = judgePausedUpdate(entry, cluster.snapshot.takenAt)
+  const paused = judgePauseOutlook(entry, cluster.snapshot.takenAt)
   if (paused === 'failing') return ['roll-back', 'resume-update']
   if (paused !== null) return paused === 'done' ? ['resume-update'] : ['resume-update', 'roll-back']
   const stalled = findStalledUpdate(entry, cluster)
@@ -51,19 +63,24 @@ const OPERATION_NAMES: Readonly<Record<WayToFinish, string>> = {
   'force-update': 'force update',
 }
 
-/** How to finish an update that Swarm does not finish: the key and the command for each way. `seen`: with deleted tasks. */
+/** How to finish an update that Swarm does not finish: the key and the command for each way. */
 export function finishFacts(
   entry: ClusterService,
   cluster: Cluster,
   keys: readonly KeyBinding[],
-  seen: readonly Task[],
+  seen: SeenTasks,
 ): readonly Fact[] {
   const fixes = listUpdateFixes(entry, cluster)
-  const remedies = guardRemedies(listFinishSteps(entry, cluster, keys, fixes), cluster, { service: entry, seen })
+  const remedies = guardRemedies(listFinishSteps(entry, cluster, fixes), cluster, { service: entry, seen })
+  const withKey = (remedy: Remedy): Remedy => {
+    const key =
+      remedy.keyAction !== null && remedy.keyAction in OPERATION_NAMES ? findKeyName(keys, remedy.keyAction) : ''
+    return key === '' ? remedy : { ...remedy, instruction: `${remedy.instruction} (${key})` }
+  }
   // The service's page does not wrap, so a long instruction would push its command out of sight.
   return factList(
     'fix',
-    remedies.flatMap(remedy => listRemedyLines(remedy, MAX_INLINE_LENGTH)),
+    remedies.flatMap(remedy => listRemedyLines(withKey(remedy), MAX_INLINE_LENGTH)),
   )
 }
 
@@ -77,17 +94,17 @@ function listUpdateFixes(entry: ClusterService, cluster: Cluster): readonly Prop
   const remedies = stuck
     ? remediesForStuckTask(stuck, entry.service, formatNodeName(stuck.nodeId, cluster), cluster)
     : []
-  return remedies.filter(({ effect }) => effect !== 'go-back')
+  return remedies.filter(remedy => !isRollback(remedy))
 }
 
 /** `fixes`: the remedies for the failure that stopped the update, if they are known. */
 export function listFinishSteps(
   entry: ClusterService,
   cluster: Cluster,
-  keys: readonly KeyBinding[],
-  fixes: readonly Proposal[] = [],
+  fixes: readonly Proposal[],
 ): readonly Proposal[] {
-  const { id: serviceId, name } = entry.service
+  const { id: serviceId, name, update } = entry.service
+  if (isPausedState(update?.state)) return remediesForPausedUpdate(entry, cluster, fixes)
   const removed = findRemovedReference(entry)
   if (removed !== null) {
     const { next, command } = explainReferenceReplacement(removed, entry.service)
@@ -96,34 +113,11 @@ export function listFinishSteps(
   if (canBeMissingNetwork(entry)) return [manualRemedy('other', RECREATE_SERVICE_ADVICE)]
   const waysAround = listWaysAroundOldTask(entry, cluster)
   if (waysAround.length > 0) return waysAround
-  const ways = findWaysToFinish(entry, cluster)
-  const propose = (way: WayToFinish, words: string): Proposal => {
-    const key = findKeyName(keys, way)
-    return operationRemedy(
-      way === 'roll-back' ? 'go-back' : 'other',
-      `${words}${key && ` (${key})`}`,
-      { kind: way, serviceId, name },
-      cluster,
-    )
-  }
-  const alternatives = (others: readonly WayToFinish[]) => others.map(way => propose(way, ALTERNATIVES[way]))
-  const paused = judgePausedUpdate(entry, cluster.snapshot.takenAt)
-  if (paused === 'working' || paused === 'done')
-    return [propose('resume-update', 'Resume'), ...alternatives(ways.slice(1))]
-  // A forced update is also an update.
-  const cure =
-    fixes.length > 0 || ways.includes('force-update')
-      ? fixes
-      : [manualRemedy('other', 'Fix the cause, then update again')]
-  return paused === 'failing' && entry.service.update?.state === 'paused'
-    ? [propose('roll-back', 'Roll back first'), ...cure, ...alternatives(ways.slice(1))]
-    : [...cure, ...alternatives(ways)]
-}
-
-const ALTERNATIVES: Readonly<Record<WayToFinish, string>> = {
-  'roll-back': 'Or roll back',
-  'resume-update': 'Or resume',
-  'force-update': 'Start the update again',
+  const rollback = rollbackRemedy('Or roll back', entry.service, cluster)
+  if (!findWaysToFinish(entry, cluster).includes('force-update'))
+    return [...(fixes.length > 0 ? fixes : [manualRemedy('other', 'Fix the cause, then update again')]), rollback]
+  const force = { kind: 'force-update', serviceId, name } as const
+  return [...fixes, operationRemedy('other', 'Start the update again', force, cluster), rollback]
 }
 
 /** Whether the update of the service is paused, stalled or blocked. */

@@ -2,6 +2,7 @@ import { memoizeLast } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { listSettingChanges } from '../../../operations/consequences/setting-changes.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { wasRolledBack } from '../../../swarm/cluster/versions.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
 import { toEffectiveSpec } from '../../../swarm/rules/effective-spec.ts'
 import { diffSpecs, type SettingChange, whyNothingDiffers } from '../../../swarm/snapshot/diff-specs.ts'
@@ -14,6 +15,7 @@ import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 import { formatMaskHint, isRevealed } from '../inspect/inspected-document.ts'
 import { findShownService } from '../shown-service.ts'
+import { replaceNetworkId } from './change-summary.ts'
 
 /**
  * The page about the last change of a service's spec. It uses the reading: an inspected service has default values in
@@ -45,9 +47,9 @@ const factsOf = memoizeLast(
   (entry: ClusterService, networks: Resource | null, showsValues: boolean, maskHint: string): readonly Fact[] => {
     const { present, previous } = entry.service.specs
     if (typeof previous !== 'object' || previous === null) return noPreviousSpecFacts(entry)
-    const names = new Map(readNetworkList(networks?.value).map(({ id, name }) => [id, name]))
+    const known = readNetworkList(networks?.value)
     const settings = diffSpecs(toEffectiveSpec(previous), toEffectiveSpec(present)).map(setting =>
-      replaceNetworkId(setting, names),
+      replaceNetworkId(setting, known),
     )
     const changed = settings.filter(isChanged).length
     return [
@@ -55,7 +57,7 @@ const factsOf = memoizeLast(
         changed === 0
           ? NOTHING_DIFFERS[whyNothingDiffers(previous, present)]
           : `${formatCount(changed, 'setting')} changed`,
-        span(isRolledBack(entry) ? '  by the rollback' : '', QUIET),
+        span(wasRolledBack(entry.service) ? '  by the rollback' : '', QUIET),
         span(settings.some(setting => setting.masked !== null && isChanged(setting)) ? maskHint : '', QUIET),
       ),
       ...settingLines(showsValues ? settings.map(setting => ({ ...setting, masked: null })) : settings),
@@ -71,24 +73,13 @@ const NOTHING_DIFFERS = {
 
 /** An automatic rollback leaves no previous spec to compare with: it restored that spec. */
 function noPreviousSpecFacts(entry: ClusterService): readonly Fact[] {
-  const text = isRolledBack(entry)
+  const text = wasRolledBack(entry.service)
     ? 'rolled back: Swarm keeps no earlier settings to compare with'
     : 'never changed since it was created'
   return [{ id: 'never', label: '', parts: [span(text, QUIET)] }]
 }
 
-const isRolledBack = ({ service }: ClusterService): boolean => service.update?.state.startsWith('rollback') ?? false
-
 const isChanged = ({ before, after }: SettingChange): boolean => before !== after
-
-/** Specs refer to networks by ID. The title shows the name instead. */
-function replaceNetworkId(setting: SettingChange, names: ReadonlyMap<string, string>): SettingChange {
-  const { title, listItem } = setting
-  const name = listItem?.field === 'Networks' ? names.get(listItem.name) : undefined
-  return listItem === null || name === undefined
-    ? setting
-    : { ...setting, title: title.replace(listItem.name, () => name) }
-}
 
 /** A line with their number replaces unchanged settings that follow each other. */
 function settingLines(settings: readonly SettingChange[]): readonly Fact[] {

@@ -21,6 +21,7 @@ import {
   PROBABLY_UNHEALTHY,
   shortenPullError,
 } from '../../../swarm/cluster/task-end.ts'
+import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
 import {
   explainStoppedUpdate,
   findPausingFailure,
@@ -51,7 +52,7 @@ import type { KeyBinding } from '../../state/key-bindings.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
 import { findKnownUntil, isStale } from '../../state/last-known.ts'
 import { screenOf } from '../../state/screen.ts'
-import { listObservedTasks } from '../../state/slot-tasks.ts'
+import { seenTasksOf } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
 import { finishFacts, isUpdateStopped } from './finish-update.ts'
@@ -66,7 +67,7 @@ export function progressFacts(state: State, service = findShownService(state)): 
     cluster,
     Math.floor(knownUntil / SECOND_MS) * SECOND_MS,
     listChangeBindings(state),
-    listObservedTasks(state, service.service.id),
+    seenTasksOf(state),
   )
   if (!isStale(state)) return facts
   const time = formatClockTime(knownUntil, state.ui.preferences.timeZone)
@@ -79,7 +80,7 @@ const factsOf = memoizeLast(
     cluster: Cluster,
     now: number,
     keys: readonly KeyBinding[],
-    seen: readonly Task[],
+    seen: SeenTasks,
   ): readonly Fact[] => {
     if (isJob(entry.service)) return jobFacts(entry, cluster, now)
     return hasUnfinishedUpdate(entry.service)
@@ -94,7 +95,7 @@ function updateFacts(
   cluster: Cluster,
   now: number,
   keys: readonly KeyBinding[],
-  seen: readonly Task[],
+  seen: SeenTasks,
 ): readonly Fact[] {
   const { service } = entry
   const { update } = service

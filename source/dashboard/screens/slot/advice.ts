@@ -6,6 +6,7 @@ import {
 } from '../../../operations/remedies/remedies-for-failure.ts'
 import { remediesForPendingSlot } from '../../../operations/remedies/remedies-for-pending.ts'
 import type { Proposal, Remedy } from '../../../operations/remedies/remedy.ts'
+import { explainSuspectPeer, findSuspectPeer } from '../../../swarm/cluster/down-peers.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
 import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
@@ -17,6 +18,7 @@ import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
 import { PLAIN, WARNING } from '../../../text/theme/theme.ts'
 import { type Fact, fact } from '../../components/facts/fact.ts'
+import { screenOf } from '../../state/screen.ts'
 import { remedyFacts } from '../problems/advice-facts.ts'
 import { isUpdateStopped, listFinishSteps } from '../service/finish-update.ts'
 import { MAX_FAILURE_AGE_MS } from './explained-error.ts'
@@ -33,7 +35,12 @@ export function findSlotCause(context: SlotContext): SlotCause | null {
   const updateFailure = context.slot.isRunning ? findOwnUpdateFailure(context) : null
   const task = heldUp ?? findEndedTask(context) ?? updateFailure ?? findEviction(context)
   if (task === null) return null
-  const { cause } = explainError(task, cluster, networks, listSeenTasks(context))
+  const { cause } = explainError(
+    task,
+    cluster,
+    networks,
+    context.tasks.map(observed => observed.task),
+  )
   if (cause !== '') return { text: cause, isKnown: true }
   if (heldUp === null || hasExhaustedNetwork(context)) return null
   const { causes } = explainTaskState(task, { service: service.service, node: formatNodeName(task.nodeId, cluster) })
@@ -51,19 +58,24 @@ export function causeFacts(context: SlotContext, cause: SlotCause | null): reado
   ]
 }
 
+/** Another service whose outage may be the cause. `cause`: that of the error, which has the label then. */
+export function peerFacts({ service, cluster, seen }: SlotContext, cause: SlotCause | null): readonly Fact[] {
+  const peer = findSuspectPeer(service, cluster, seen)
+  if (peer === null) return []
+  const opens = screenOf({ kind: 'service', id: peer.service.id })
+  return [{ id: 'peer', label: cause === null ? 'cause' : '', parts: [span(explainSuspectPeer(peer), WARNING)], opens }]
+}
+
 export const adviceFacts = (context: SlotContext): readonly Fact[] => remedyFacts(listAdvice(context))
 
 /** The remedies for the slot, then the ways to finish the update of its service. */
 function listAdvice(context: SlotContext): readonly Remedy[] {
-  const { service: entry, cluster } = context
+  const { service: entry, cluster, seen } = context
   // The page shows the last lines of the log itself.
   const remedies = listSlotRemedies(context).filter(({ keyAction }) => keyAction !== 'logs')
-  // Without keys: they work only on the service's page.
-  const steps = isUpdateStopped(entry, cluster) ? listFinishSteps(entry, cluster, [], remedies) : remedies
-  return guardRemedies(steps, cluster, { service: entry, seen: listSeenTasks(context) })
+  const steps = isUpdateStopped(entry, cluster) ? listFinishSteps(entry, cluster, remedies) : remedies
+  return guardRemedies(steps, cluster, { service: entry, seen })
 }
-
-const listSeenTasks = ({ tasks }: SlotContext): readonly Task[] => tasks.map(({ task }) => task)
 
 function listSlotRemedies(context: SlotContext): readonly Proposal[] {
   const { service } = context.service

@@ -3,23 +3,19 @@ import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
-import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
-import { formatAge, formatImage } from '../../../swarm/cluster/docker-format.ts'
+import type { Cluster, ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
+import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { findTaskStuckOnError, hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/cluster/jobs.ts'
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
 import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
-import { isSameVersion, readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
+import { isSameVersion } from '../../../swarm/cluster/task-version.ts'
+import { judgePauseOutlook } from '../../../swarm/cluster/update-condition.ts'
 import { countOldTasks } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
-import {
-  findLastUpdateTime,
-  hasVersionToReturnTo,
-  isRollbackAdvisable,
-  NONE_SEEN,
-} from '../../../swarm/cluster/versions.ts'
+import { hasVersionToReturnTo, isUpdateSuspect, wasRolledBack } from '../../../swarm/cluster/versions.ts'
 import { MAX_STOP_WAIT_MS } from '../../../swarm/life/task-times.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
@@ -29,6 +25,7 @@ import { span } from '../../../text/row.ts'
 import { DANGER, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { type Fact, type FactLine, fact, factList } from '../../components/facts/fact.ts'
 import { screenOf } from '../../state/screen.ts'
+import { findChangeTime, summariseLastChange } from '../service/change-summary.ts'
 import { isUpdateStopped } from '../service/finish-update.ts'
 import { explainStopBriefly, isLatestError } from './explained-error.ts'
 import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
@@ -247,25 +244,38 @@ export function updateFacts(context: SlotContext): readonly Fact[] {
       parts: [
         span(described.text, WARNING),
         span(reason && `: ${reason}`),
-        span(`; ${explainUpdateEffect(entry, isStopped && (!isBlocked || hasTaskStuckOnError(entry)))}`, QUIET),
+        span(
+          `; ${explainUpdateEffect(entry, cluster, isStopped && (!isBlocked || hasTaskStuckOnError(entry)))}`,
+          QUIET,
+        ),
       ],
       opens: screenOf({ kind: 'service', id: serviceId }),
     },
   ]
 }
 
-/** For a failing slot whose rollback is not advised: the facts by which the user can decide. */
-export function previousVersionFacts({ service: entry, slot, cluster, now }: SlotContext): readonly Fact[] {
+/** The last change of the service, while it is a suspect. A failing slot also gets an older one, for the user to judge. */
+export function changeFacts({ service: entry, slot, cluster, now, networks }: SlotContext): readonly Fact[] {
   const { service } = entry
   const isFailing = hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: SLOT_PROOF.screen, entry, cluster })
-  if (!isFailing || !hasVersionToReturnTo(service) || isRollbackAdvisable(entry, cluster, NONE_SEEN)) return []
-  const { image } = readPreviousVersion(service)
-  const previous = `the previous image is ${image === service.image ? 'the same' : formatImage(image)}`
-  return [fact('version', span(`updated ${formatAge(findLastUpdateTime(service), now)}; ${previous}`, QUIET))]
+  if (!isUpdateSuspect(entry, cluster) && !(isFailing && hasVersionToReturnTo(service))) return []
+  const changes = summariseLastChange(service, networks ?? [])
+  if (changes === null) return []
+  const when = `${formatAge(findChangeTime(service), now)}${wasRolledBack(service) ? ' by a rollback' : ''}: `
+  return [
+    {
+      ...fact('changed', span(when, QUIET), span(changes.text)),
+      maxRows: 3,
+      copies: when + changes.recorded,
+      opens: screenOf({ kind: 'service', id: service.id }),
+    },
+  ]
 }
 
-function explainUpdateEffect(entry: ClusterService, isStopped: boolean): string {
+function explainUpdateEffect(entry: ClusterService, { snapshot }: Cluster, isStopped: boolean): string {
   const { service } = entry
+  if (judgePauseOutlook(entry, snapshot.takenAt) === 'promising')
+    return 'all tasks run the new version, and have outlived the failed one'
   if (isStopped) {
     const count = countOldTasks(entry)
     return count === 0

@@ -20,6 +20,7 @@ import { explainMissingData, findMissingData } from '../../../swarm/cluster/loca
 import { KEEPS_RUNNING_LABEL, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { findCurrentTask, findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
+import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
 import { checkExtraTasks } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
@@ -37,13 +38,14 @@ import { swarmNow } from '../../state/clock.ts'
 import { findKnownUntil, findStoppedNodes, formatRunningCount, isStale } from '../../state/last-known.ts'
 import { findResource } from '../../state/resource.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
-import { findObservedTasks } from '../../state/slot-tasks.ts'
+import { findObservedTasks, seenTasksOf } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { remedyFacts } from '../problems/advice-facts.ts'
+import { formatTimeAtZero } from '../service/change-summary.ts'
 import { findShownService } from '../shown-service.ts'
-import { adviceFacts, causeFacts, findSlotCause } from './advice.ts'
+import { adviceFacts, causeFacts, findSlotCause, peerFacts } from './advice.ts'
 import { completedTaskFacts, failureFacts } from './failures.ts'
-import { networkFacts, nextStepFacts, previousVersionFacts, updateFacts } from './next-steps.ts'
+import { changeFacts, networkFacts, nextStepFacts, updateFacts } from './next-steps.ts'
 import { explainObstacle, slotPlacementFacts } from './placement.ts'
 import type { SlotContext } from './slot-context.ts'
 
@@ -57,7 +59,7 @@ export function slotFacts(state: State): readonly Fact[] {
   // Rounded to seconds, so that drawing and selection share the cached rows.
   const now = Math.floor(swarmNow(state) / SECOND_MS) * SECOND_MS
   const answer = findResource(state, { kind: 'networks' })?.value ?? null
-  const facts = factsOf(service, cluster, screen.ref.slot, tasks, now, answer, isStale(state))
+  const facts = factsOf(service, cluster, screen.ref.slot, tasks, seenTasksOf(state), now, answer, isStale(state))
   const { slot: key } = screen.ref
   const slot = isStale(state) ? service.slots.find(other => other.key === key) : undefined
   if (slot === undefined) return facts
@@ -91,6 +93,7 @@ const factsOf = memoizeLast(
     cluster: Cluster,
     key: string,
     tasks: readonly ObservedTask[],
+    seen: SeenTasks,
     now: number,
     answer: unknown,
     isLastKnown: boolean,
@@ -103,6 +106,7 @@ const factsOf = memoizeLast(
         service,
         slot: { ...slot, downReason: findCurrentDownReason(slot, now) },
         tasks,
+        seen,
         cluster,
         now,
         networks,
@@ -120,14 +124,15 @@ function explainSlot(context: SlotContext, isLastKnown: boolean): readonly Fact[
     currentStateFact(context, hasCause),
     ...newTaskFacts(context),
     ...causeFacts(context, cause),
+    ...peerFacts(context, cause),
     ...extraTaskFacts(context),
     ...missingDataFacts(context),
     ...slotPlacementFacts(context),
     ...networkFacts(context),
     ...failureFacts(context, hasCause),
     ...completedTaskFacts(context),
+    ...changeFacts(context),
     ...updateFacts(context),
-    ...previousVersionFacts(context),
     ...adviceFacts(context),
     ...nextStepFacts(context),
     serviceFact(context, isLastKnown),
@@ -271,7 +276,7 @@ function explainMissingTask({ service: entry, slot, cluster, now }: SlotContext)
   const isTaskMissing = hasSlotPerNode(service) || isJob(service) || running < desired
   return isTaskMissing && last !== undefined && last.desired !== 'remove'
     ? `${slot.name} is not running. ${explainDownReason(createEndedReason(last, service), nodeName, now)}`
-    : `${slot.name} is not needed: ${service.name} ${isScaledToZero(service) ? 'was scaled to 0' : 'has enough tasks'}`
+    : `${slot.name} is not needed: ${service.name} ${isScaledToZero(service) ? `was scaled to 0 replicas ${formatTimeAtZero(service, now)}` : 'has enough tasks'}`
 }
 
 /** An old task that does not stop, or a second one that runs. */

@@ -23,6 +23,7 @@ import { findFilter, findSelectedId, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
 import { formatProblem, formatSlotProblem } from '../problems/explain-problem.ts'
 import { problemLook, problemsOf } from '../problems/problems.ts'
+import { explainNoTasks } from '../service/change-summary.ts'
 import { findShownService } from '../shown-service.ts'
 import { taskFields } from '../tasks/task-rows.ts'
 import { countSlots, fitSlots, rankSlots, shareRows } from './share-rows.ts'
@@ -243,5 +244,5 @@ function explainNoSlots(state: State): string {
   if (entry === null) return 'No service selected'
   if (isStoppedWithStack(entry.service)) return `Stopped until :start ${stackOf(entry.service)}`
   const problem = formatProblem(state, entry.service.id)
-  return problem === '' ? 'No tasks yet' : `No tasks: ${problem}`
+  return problem === '' ? explainNoTasks(state) : `No tasks: ${problem}`
 }

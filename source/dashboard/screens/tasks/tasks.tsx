@@ -31,6 +31,7 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatTaskProblem } from '../problems/explain-problem.ts'
+import { explainNoTasks } from '../service/change-summary.ts'
 import { findShownService } from '../shown-service.ts'
 import { drawTaskUsage } from '../usage/task-usage.ts'
 import { isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
@@ -139,7 +140,7 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
     usage: listMeasuredNodes(TASKS, place, ({ task }) => (task.state === 'running' ? task.nodeId : '')),
   }),
   measure: ({ state }) => measureList(state, TASKS, 4),
-  empty: state => (isTopScreen(state) ? 'No task is running' : 'No tasks yet'),
+  empty: state => (isTopScreen(state) ? 'No task is running' : explainNoTasks(state)),
   Component: pane => <TaskTable pane={pane} panel={TASKS} />,
 }
 

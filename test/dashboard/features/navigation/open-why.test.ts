@@ -39,9 +39,9 @@ describe('w on a service whose replicas all run', () => {
     const facts = progressFacts(app.state)
     assert.deepEqual(textsUnder(facts, 'cause'), ['web.1 failed on w1: task: non-zero exit (1)'])
     assert.deepEqual(textsUnder(facts, 'fix'), [
-      'Roll back first (u): docker service rollback web',
-      'Fix the cause, then update again',
-      'Or resume (U)',
+      'Roll back first, if the previous version has worked (u)',
+      'docker service rollback web',
+      'Or resume it once the cause is fixed (U)',
       '✗ Resumes the paused update of web: failing tasks may replace those that run',
       "▲ No rollback afterwards: web can't return to web:1",
       'docker service update web',
@@ -70,7 +70,7 @@ describe('w on a service whose replicas all run', () => {
 
   test('names no keys in a read-only session', () => {
     const app = appWith(paused, { isReadOnly: true }, { screen: 'services' }).press('w')
-    assert.equal(textsUnder(progressFacts(app.state), 'fix')[0], 'Roll back first: docker service rollback web')
+    assert.equal(textsUnder(progressFacts(app.state), 'fix')[0], 'Roll back first, if the previous version has worked')
   })
 
   test('shows when its stalled update last made progress', () => {

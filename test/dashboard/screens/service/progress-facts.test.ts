@@ -79,10 +79,11 @@ test('a paused update shows the failed task, the error and what to do', () => {
     'It has no memory limit, so w1 ran out of memory, or a program killed it',
   ])
   assert.deepEqual(textsUnder(facts, 'fix'), [
-    'Roll back first (u): docker service rollback api',
+    'Roll back first, if the previous version has worked (u)',
+    'docker service rollback api',
     'On w1, check that it ran out of memory',
     "docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
-    'Or resume (U)',
+    'Or resume it once the cause is fixed (U)',
     '✗ Resumes the paused update of api: failing tasks may replace those that run',
     "▲ No rollback afterwards: api can't return to api:0",
     'docker service update api',

@@ -271,7 +271,7 @@ test('a paused update names the slot whose task failed', () => {
     lines.find(line => line.startsWith('update')) ?? '',
     /^update: paused: api\.1 failed on .*; no old task runs any more$/,
   )
-  assert.deepEqual(lines.slice(lines.indexOf(': Or resume')).slice(1, 3), [
+  assert.deepEqual(lines.slice(lines.indexOf(': Or resume it once the cause is fixed')).slice(1, 3), [
     ': ▲ Resumes the paused update of api',
     ': docker service update api',
   ])
@@ -335,7 +335,7 @@ test('a slot without tasks, a slot that is not needed and a missing slot have di
   assert.match(explainSlot({ tasks: [{ node: 'w1' }, removed], slot: '2' })[0] ?? '', /^now: api\.2 is not needed/)
   assert.equal(
     explainSlot({ service: { replicas: 0 }, tasks: [removed], slot: '2' })[0],
-    'now: api.2 is not needed: api was scaled to 0',
+    'now: api.2 is not needed: api was scaled to 0 replicas 60 min ago',
   )
   assert.equal(explainSlot({ slot: '9' })[0], "now: api doesn't have this slot")
 })

@@ -1,0 +1,149 @@
+/*
+ * The only place that decides whether a rollback is advised. Others propose one where it would fit, and the gate for advice
+ * passes it through here. The doctor, the why page and the key bar show the result.
+ */
+
+import { assertNever } from '../../basics/assert-never.ts'
+import { memoizeLast } from '../../basics/memoize.ts'
+import { formatList } from '../../basics/name-lists.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { formatImageBeside } from '../../swarm/cluster/docker-format.ts'
+import { findSuspectPeer, listDownPeers } from '../../swarm/cluster/down-peers.ts'
+import { hasTaskStuckOnError } from '../../swarm/cluster/down-reason.ts'
+import { isOnlyForced, readPreviousVersion, type SeenTasks } from '../../swarm/cluster/task-version.ts'
+import { isUpdateFailing, judgePauseOutlook, judgeUpdate } from '../../swarm/cluster/update-condition.ts'
+import {
+  findWorkingImage,
+  hasOtherVersion,
+  hasWaitingPreviousTask,
+  isUpdateSuspect,
+  judgePreviousVersion,
+  listPresentCrashes,
+  wasRolledBack,
+} from '../../swarm/cluster/versions.ts'
+import { explainNewPlacement } from '../data/new-placement.ts'
+import { isRollback, operationRemedy, type Proposal, type Remedy, rollbackRemedy } from './remedy.ts'
+
+/** Advice without a condition needs a task which shows that the previous version has worked. */
+export type RollbackVerdict =
+  | 'none'
+  | 'certain'
+  /** No task shows that the previous version has worked. */
+  | 'if-worked'
+  /** The tasks crash, and the update is only one possible cause. */
+  | 'if-cause'
+  /** The update is paused, but its new tasks run. */
+  | 'if-failing'
+  /** The tasks of a rollback fail, for example on data of the newer version. A second rollback returns to that version. */
+  | 'again'
+  | 'again-if-worked'
+
+export const judgeRollback = memoizeLast(
+  (entry: ClusterService, cluster: Cluster, seen: SeenTasks): RollbackVerdict => {
+    const { service } = entry
+    const now = cluster.snapshot.takenAt
+    // After a force update, a rollback would only restart the same version.
+    if (!hasOtherVersion(service) || isOnlyForced(service) || hasWaitingPreviousTask(entry)) return 'none'
+    if (!mayVersionBeCause(entry, cluster, seen)) return 'none'
+    const previous = judgePreviousVersion(entry, now, seen)
+    if (previous === 'fails-alike') return 'none'
+    const hasBetterImage =
+      findWorkingImage(entry, now, seen) !== null && (previous !== 'worked' || freesData(entry, cluster))
+    if (hasBetterImage) return 'none'
+    const hasDownPeer = listDownPeers(entry, cluster).length > 0
+    const pause = judgePauseOutlook(entry, now)
+
+    if (wasRolledBack(service)) {
+      const isFailing = (judgeUpdate(entry, now) === 'failing' && pause !== 'promising') || hasTaskStuckOnError(entry)
+      if (!isFailing || previous === 'failed') return 'none'
+      if (previous === 'unknown') return 'again-if-worked'
+      return hasDownPeer ? 'if-cause' : 'again'
+    }
+    if (pause !== null && pause !== 'failing') return 'if-failing'
+    if (hasDownPeer || (pause === null && listPresentCrashes(entry).length > 0)) return 'if-cause'
+    return previous === 'worked' ? 'certain' : 'if-worked'
+  },
+)
+
+const mayVersionBeCause = (entry: ClusterService, cluster: Cluster, seen: SeenTasks): boolean =>
+  isUpdateSuspect(entry, cluster) && findSuspectPeer(entry, cluster, seen) === null
+
+/** Whether the previous spec lacks the constraint that keeps the service with its data. */
+const freesData = (entry: ClusterService, cluster: Cluster): boolean =>
+  explainNewPlacement(entry, readPreviousVersion(entry.service), cluster.nodes, cluster).some(
+    ({ kind }) => kind === 'untied',
+  )
+
+/**
+ * The way back that comes before all other fixes, because any update overwrites the previous spec: the rollback of an update
+ * that fails, or else the image that has worked.
+ */
+export function proposeWayBack(
+  proposals: readonly Proposal[],
+  entry: ClusterService,
+  cluster: Cluster,
+  seen: SeenTasks,
+): readonly Proposal[] {
+  const { service } = entry
+  const verdict = judgeRollback(entry, cluster, seen)
+  if (verdict === 'none') return proposeWorkingImage(entry, cluster, seen)
+  const isFailing = verdict !== 'if-failing' && isUpdateFailing(entry, cluster.snapshot.takenAt)
+  if (!isFailing && verdict !== 'again') return []
+  const proposed = proposals.find(isRollback)
+  if (proposed !== undefined) return [proposed]
+  return verdict === 'again' || service.update?.state === 'paused'
+    ? [rollbackRemedy(ROLL_BACK_FIRST, service, cluster)]
+    : []
+}
+
+const ROLL_BACK_FIRST = 'Roll back first: the update is paused, and its new tasks fail'
+
+function proposeWorkingImage(entry: ClusterService, cluster: Cluster, seen: SeenTasks): readonly Proposal[] {
+  const { id: serviceId, name, image: present } = entry.service
+  const image = findWorkingImage(entry, cluster.snapshot.takenAt, seen)
+  if (image === null || !mayVersionBeCause(entry, cluster, seen)) return []
+  const words = `Return to ${formatImageBeside(image, present)}, which has worked${formatDownPeers(entry, cluster)}`
+  // The key would ask for an image.
+  return [
+    { ...operationRemedy('other', words, { kind: 'change-image', serviceId, name, image }, cluster), keyAction: null },
+  ]
+}
+
+/** Drops a proposed rollback, or gives it the condition of its verdict. */
+export function applyRollbackVerdict(
+  remedy: Remedy,
+  entry: ClusterService,
+  cluster: Cluster,
+  seen: SeenTasks,
+): readonly Remedy[] {
+  const verdict = judgeRollback(entry, cluster, seen)
+  const say = (instruction: string): readonly Remedy[] => [{ ...remedy, instruction }]
+  const [order] = remedy.instruction.split(':')
+  switch (verdict) {
+    case 'none':
+      return []
+    case 'certain':
+      return [remedy]
+    case 'if-worked':
+      return say(`${order}, if the previous version has worked`)
+    case 'if-cause':
+      return say(`If the last update is the cause, roll it back${formatDownPeers(entry, cluster)}`)
+    case 'if-failing':
+      return say(`${order} if the new version does not work`)
+    case 'again':
+      return say('Roll back again: the newer version has worked')
+    case 'again-if-worked':
+      return [
+        { ...remedy, instruction: 'If the newer version has worked, roll back again', command: '', keyAction: null },
+      ]
+    default:
+      return assertNever(verdict)
+  }
+}
+
+/** The end of an instruction; `''` if no peer is down. */
+function formatDownPeers(entry: ClusterService, cluster: Cluster): string {
+  const peers = listDownPeers(entry, cluster)
+  const names = formatList(peers.map(({ service }) => service.name))
+  return names && `; ${names} ${peers.length === 1 ? 'is' : 'are'} down too`
+}
