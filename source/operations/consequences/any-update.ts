@@ -84,15 +84,19 @@ export function explainJobRestart(entry: ClusterService): readonly Risk[] {
 }
 
 /**
- * Every update makes the present spec the previous one, even if it changes nothing.
+ * Every update makes the present spec the previous one, even if it changes nothing. `nextImage`: the image afterwards.
  * Source: moby/swarmkit manager/controlapi/service.go (UpdateService)
  */
-export function explainLostRollback(entry: ClusterService, { snapshot }: Cluster): readonly Risk[] {
+export function explainLostRollback(
+  entry: ClusterService,
+  { snapshot }: Cluster,
+  nextImage = entry.service.image,
+): readonly Risk[] {
   const previous = findRollbackTarget(entry, snapshot.takenAt)
   if (previous === null) return []
   const { name, image } = entry.service
-  const [old, present] = [formatImage(previous.image), formatImage(image)]
-  const target = old === present ? 'its previous settings' : old
+  const old = formatImage(previous.image)
+  const target = [image, nextImage].map(formatImage).includes(old) ? 'its previous settings' : old
   const create = isUpdateFailing(entry, snapshot.takenAt) ? danger : warning
   return [create('loses-rollback', entry, `No rollback afterwards: ${name} can't return to ${target}`)]
 }

@@ -94,7 +94,7 @@ function consequencesOf(operation: Operation, cluster: Cluster): readonly Conseq
     ...(isUpdated ? explainJobRestart(subject) : []),
     ...definitionOf(operation).consequences(operation, subject, cluster),
     ...(isUpdated && !definitionOf(operation).keepsWayBack?.(operation, subject)
-      ? explainLostRollback(subject, cluster)
+      ? explainLostRollback(subject, cluster, operation.kind === 'change-image' ? operation.image : undefined)
       : []),
   ]
 }

@@ -73,7 +73,13 @@ function putRecoveryFirst(
   const lacksReturn = isServiceProblem && proposals.length > 0 && !proposals.some(isReturn)
   const returns = lacksReturn ? proposeReturn(service, cluster, seen) : proposals.filter(isReturn)
   const managerCheck = isServiceTip ? [] : proposeManagerCheck(returns, cluster)
-  const first = [...wayBack, ...outside, ...proposals.slice(0, 1).filter(isDiagnostic), ...managerCheck, ...returns]
+  const first = [
+    ...wayBack,
+    ...(wayBack.length > 0 ? outside.map(asAlternative) : outside),
+    ...proposals.slice(0, 1).filter(isDiagnostic),
+    ...managerCheck,
+    ...returns,
+  ]
   // A tie to a named node replaces the advice to find that node.
   const isReplaced = ({ effect }: Proposal): boolean => effect === 'tie' && outside.some(one => one.effect === 'tie')
   return [...first, ...proposals.filter(proposal => !first.includes(proposal) && !isReplaced(proposal))]

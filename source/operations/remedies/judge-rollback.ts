@@ -1,3 +1,5 @@
+import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
+
 /*
  * The only place that decides whether a rollback is advised. Others propose one where it would fit, and the gate for advice
  * passes it through here. The doctor, the why page and the key bar show the result.
@@ -30,6 +32,8 @@ export type RollbackVerdict =
   | 'certain'
   /** No task shows that the previous version has worked. */
   | 'if-worked'
+  /** No available node meets the constraints of the previous version. */
+  | 'if-node'
   /** The tasks crash, and the update is only one possible cause. */
   | 'if-cause'
   /** The update is paused, but its new tasks run. */
@@ -47,20 +51,22 @@ export const judgeRollback = memoizeLast(
     if (!mayVersionBeCause(entry, cluster, seen)) return 'none'
     const previous = judgePreviousVersion(entry, now, seen)
     if (previous === 'fails-alike') return 'none'
-    const hasBetterImage =
-      findWorkingImage(entry, now, seen) !== null && (previous !== 'worked' || freesData(entry, cluster))
-    if (hasBetterImage) return 'none'
+    const isUnfit = previous === 'failed' || freesData(entry, cluster)
+    if (isUnfit && findWorkingImage(entry, now, seen) !== null) return 'none'
     const hasDownPeer = listDownPeers(entry, cluster).length > 0
     const pause = judgePauseOutlook(entry, now)
+    const hasNode = findEligibleNodes(readPreviousVersion(service), cluster.nodes).length > 0
 
     if (wasRolledBack(service)) {
       const isFailing = (judgeUpdate(entry, now) === 'failing' && pause !== 'promising') || hasTaskStuckOnError(entry)
       if (!isFailing || previous === 'failed') return 'none'
       if (previous === 'unknown') return 'again-if-worked'
-      return hasDownPeer ? 'if-cause' : 'again'
+      if (hasDownPeer) return 'if-cause'
+      return hasNode ? 'again' : 'if-node'
     }
     if (pause !== null && pause !== 'failing') return 'if-failing'
     if (hasDownPeer || (pause === null && listPresentCrashes(entry).length > 0)) return 'if-cause'
+    if (!hasNode) return 'if-node'
     return previous === 'worked' ? 'certain' : 'if-worked'
   },
 )
@@ -118,7 +124,7 @@ export function applyRollbackVerdict(
 ): readonly Remedy[] {
   const verdict = judgeRollback(entry, cluster, seen)
   const say = (instruction: string): readonly Remedy[] => [{ ...remedy, instruction }]
-  const [order] = remedy.instruction.split(':')
+  const order = entry.service.update?.state === 'paused' ? 'Roll back first' : 'Roll back'
   switch (verdict) {
     case 'none':
       return []
@@ -126,10 +132,12 @@ export function applyRollbackVerdict(
       return [remedy]
     case 'if-worked':
       return say(`${order}, if the previous version has worked`)
+    case 'if-node':
+      return say(`${order}, if a node can run the previous version`)
     case 'if-cause':
       return say(`If the last update is the cause, roll it back${formatDownPeers(entry, cluster)}`)
     case 'if-failing':
-      return say(`${order} if the new version does not work`)
+      return say('Or roll back if the new version does not work')
     case 'again':
       return say('Roll back again: the newer version has worked')
     case 'again-if-worked':

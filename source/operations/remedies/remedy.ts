@@ -101,7 +101,7 @@ export const operationRemedy = (
   changes: [operation],
 })
 
-/** `applyRollbackVerdict` may replace the reason after a colon by a condition. */
+/** `applyRollbackVerdict` replaces the instruction if the rollback needs a condition. */
 export const rollbackRemedy = (instruction: string, { id, name }: Service, cluster: Cluster): Proposal =>
   operationRemedy('go-back', instruction, { kind: 'roll-back', serviceId: id, name }, cluster)
 

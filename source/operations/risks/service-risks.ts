@@ -11,8 +11,7 @@ import {
   mayChangeSystem,
 } from '../../swarm/cluster/operating-systems.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
-import { isRejectedForKeptMount } from '../../swarm/cluster/task-version.ts'
-import { isMissingImage } from '../../swarm/life/outcome.ts'
+import { wouldBeRejectedToo } from '../../swarm/cluster/task-version.ts'
 import { measureSeenStart } from '../../swarm/life/task-life.ts'
 import { MAX_STOP_WAIT_MS } from '../../swarm/life/task-times.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
@@ -134,10 +133,13 @@ export function findRejection(
 ): readonly Risk[] {
   const rejecting = findRejectingNodes(entry)
   const nodeIds = rejecting.size === 0 ? [] : listNodeIds()
-  const rejectsNext = (task: Task | undefined): boolean => task !== undefined && wouldRecur(task, entry.service, next)
+  const { service } = entry
+  const keepsVersion = next.image === service.image && next.template.version === service.template.version
+  const rejectsNext = (task: Task | undefined): boolean =>
+    task !== undefined && (keepsVersion || wouldBeRejectedToo(task, service, next))
   const names = nodeIds.filter(id => rejectsNext(rejecting.get(id))).flatMap(id => cluster.nodeById.get(id)?.name ?? [])
   if (names.length === 0) return []
-  const { name } = entry.service
+  const { name } = service
   const explain = (result: string) => (max: number) => `${formatList(names, max)} rejected this version: ${result}`
   if (names.length < nodeIds.length) return [warning('rejected', entry, explain(`new tasks of ${name} may fail there`))]
   return [
@@ -145,12 +147,6 @@ export function findRejection(
       ? danger('rejected', entry, explain(`${name} may stay below target`))
       : { ...danger('may-stay-down', entry, explain(`${name} may stay down`)), cause: REJECTED },
   ]
-}
-
-/** Whether the version `next` has the cause for which a task of `service` could not start. */
-function wouldRecur(task: Task, service: Service, next: Service): boolean {
-  if (isMissingImage(task.error)) return task.image === next.image
-  return next.template.version === service.template.version || isRejectedForKeptMount(task, service, next)
 }
 
 const REJECTED: RiskCause = {

@@ -4,14 +4,14 @@
  */
 
 import { memoizeLast } from '../../basics/memoize.ts'
-import { MINUTE_MS } from '../../basics/time-units.ts'
+import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { mayHaveRun } from '../life/task-times.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { hasCrashed } from './service-kind.ts'
 import { hasCondition } from './slot-condition.ts'
-import { lifetimeOf, SLOT_PROOF, UPDATE_PROOF } from './stability.ts'
+import { findProofMs, lifetimeOf, SLOT_PROOF, UPDATE_PROOF } from './stability.ts'
 import { isScaledToZero } from './stacks.ts'
 import { createWantedFilter, listKnownTasks, readPreviousVersion, type SeenTasks } from './task-version.ts'
 import { hasVersionToReturnTo, isUpdateSuspect, listPresentCrashes } from './versions.ts'
@@ -25,10 +25,11 @@ export const listDownPeers = memoizeLast((entry: ClusterService, cluster: Cluste
   return cluster.services.filter(other => isPeer(other) && isDown(other, cluster))
 })
 
-/** A crash loop counts, also between two crashes. So does a scale to 0, if it was the last change. */
+/** A crash loop counts, also between two crashes. So does a recent scale to 0. */
 function isDown(entry: ClusterService, cluster: Cluster): boolean {
   const { service, slots, desired } = entry
-  if (isScaledToZero(service)) return service.hasPreviousSpec && !isScaledToZero(readPreviousVersion(service))
+  const isChangeRecent = service.hasPreviousSpec && cluster.snapshot.takenAt - service.updatedAt < HOUR_MS
+  if (isScaledToZero(service)) return isChangeRecent && !isScaledToZero(readPreviousVersion(service))
   return (
     desired > 0 && !slots.some(slot => hasCondition(slot, ['working'], { proof: SLOT_PROOF.screen, entry, cluster }))
   )
@@ -45,12 +46,12 @@ export const findSuspectPeer = memoizeLast(
     )
     if (peers.length === 0) return null
     const tasks = listKnownTasks(entry, seen).filter(createWantedFilter(entry))
-    if (!tasks.some(task => measureRun(task, cluster) >= WORK_MS)) return null
-    const crashTimes = tasks.flatMap(task => (hasCrashed(task, entry.kind) ? task.stateAt : []))
-    const beginsCrashes = (at: number): boolean => {
-      const near = crashTimes.filter(crashAt => Math.abs(crashAt - at) < WORK_MS)
-      return near.length > 0 && near.every(crashAt => crashAt >= at)
-    }
+    if (!tasks.some(task => measureRun(task, cluster) >= WORK.minMs)) return null
+    const crashes = tasks.filter(task => hasCrashed(task, entry.kind))
+    // The version must have outlived its earlier crashes, which may be those of a slow loop.
+    const beginsCrashes = (at: number): boolean =>
+      crashes.some(({ stateAt }) => stateAt >= at && stateAt - at < WORK.minMs) &&
+      crashes.every(task => task.stateAt >= at || at - task.stateAt >= findProofMs([task], WORK))
     // Later ones may only have crashed for the same reason.
     const [first] = peers
       .map(peer => ({ peer, at: findDownTime(peer, cluster, seen) }))
@@ -60,7 +61,7 @@ export const findSuspectPeer = memoizeLast(
   },
 )
 
-const WORK_MS = UPDATE_PROOF.version.newTaskRun.minMs
+const WORK = UPDATE_PROOF.version.newTaskRun
 
 /** The earliest time at which the last working task of a service may have stopped; 0 if no task shows it. */
 function findDownTime(entry: ClusterService, cluster: Cluster, seen: SeenTasks): number {

@@ -1,6 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
+import { isMissingImage } from '../life/outcome.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import { diffSpecs, type SettingChange, whyNothingDiffers } from '../snapshot/diff-specs.ts'
 import type { Mount } from '../snapshot/mount.ts'
@@ -130,8 +131,9 @@ function hasOnlyChanged(service: Service, mask: (template: ApiTaskSpec) => ApiTa
 export const findRejectedMounts = ({ state, error }: Task, { mounts }: Service): readonly Mount[] =>
   state === 'rejected' && /\bmount/.test(error) ? mounts.filter(({ source }) => source && error.includes(source)) : []
 
-/** Whether a task of `service` was rejected for mounts that the version `other` has too. */
-export function isRejectedForKeptMount(task: Task, service: Service, other: Service): boolean {
+/** Whether a task of `service` could not start for its image or for mounts, and the version `other` has the same. */
+export function wouldBeRejectedToo(task: Task, service: Service, other: Service): boolean {
+  if (isMissingImage(task.error)) return task.image === other.image
   const targets = findRejectedMounts(task, service).map(({ target }) => target)
   const changesMount = ({ listItem, before, after }: SettingChange): boolean =>
     before !== after && listItem?.field === 'Mounts' && targets.includes(listItem.name)

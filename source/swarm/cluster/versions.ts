@@ -1,14 +1,11 @@
-import { removeDigest } from '../rules/images.ts'
-
-/*
- * The evidence about the present and the previous version of a service. `operations/remedies/judge-rollback.ts` draws the advice from it.
- */
+/* The evidence about the present and the previous version of a service. `judgeRollback` draws its advice from it. */
 
 import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import { memoizeLast } from '../../basics/memoize.ts'
 import { HOUR_MS } from '../../basics/time-units.ts'
 import { isEvicted, isMissingImage } from '../life/outcome.ts'
 import { mayHaveRun } from '../life/task-times.ts'
+import { removeDigest } from '../rules/images.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -23,17 +20,16 @@ import {
   createWantedFilter,
   hasOnlyMoreMemory,
   haveSameTasks,
-  isRejectedForKeptMount,
   listKnownTasks,
   listPreviousTasks,
   NONE_SEEN,
   readPreviousVersion,
   type SeenTasks,
+  wouldBeRejectedToo,
 } from './task-version.ts'
 import { isUpdateFailing, judgeUpdate } from './update-condition.ts'
 import { hasUnfinishedUpdate } from './update-progress.ts'
 import { findOldVolume } from './volume-options.ts'
-
 /** Whether a rollback leads to another version than the present one, and not to one that was rolled back. */
 export const hasVersionToReturnTo = (service: Service): boolean => !wasRolledBack(service) && hasOtherVersion(service)
 
@@ -94,7 +90,7 @@ export const judgePreviousVersion = memoizeLast(
   (entry: ClusterService, now: number, seen: SeenTasks): PreviousVersion => {
     const crashes = listPresentCrashes(entry)
     const tasks = listPreviousTasks(entry, seen)
-    if (hasSameMountFault(entry, crashes, tasks) || hasCrashedAlike(entry, crashes, tasks, now)) return 'fails-alike'
+    if (hasSameStartFault(entry, crashes, tasks) || hasCrashedAlike(entry, crashes, tasks, now)) return 'fails-alike'
     const ownCrashes = tasks.filter(task => hasCrashed(task, entry.kind) && !isEvicted(task))
     const workedAt = findLastWork(tasks, [...crashes, ...ownCrashes], now)
     if (ownCrashes.some(({ stateAt }) => stateAt > workedAt)) return 'failed'
@@ -117,15 +113,15 @@ function hasCrashedAlike(
 }
 
 /**
- * Whether the tasks fail on a mount that the previous version has too. A rollback still helps if it keeps tasks that run, or
- * restores another placement.
+ * Whether the tasks fail on a mount or a missing image that the previous version has too. A rollback still helps if it keeps
+ * tasks that run, or restores another placement.
  */
-function hasSameMountFault({ service }: ClusterService, crashes: readonly Task[], previous: readonly Task[]): boolean {
+function hasSameStartFault({ service }: ClusterService, crashes: readonly Task[], previous: readonly Task[]): boolean {
   if (crashes.some(task => failsByOldVolume(task, service))) return true
   const old = readPreviousVersion(service)
   const keepsTask = previous.some(({ state, desired }) => state === 'running' && desired === 'running')
   if (keepsTask || old.template.placement !== service.template.placement) return false
-  return crashes.length > 0 && crashes.every(task => isRejectedForKeptMount(task, service, old))
+  return crashes.length > 0 && crashes.every(task => wouldBeRejectedToo(task, service, old))
 }
 
 /** The node ignores the options in the spec, so it fails alike with each version that has this volume. */
@@ -141,7 +137,8 @@ function failsByOldVolume({ error }: Task, service: Service): boolean {
 export function findWorkingImage(entry: ClusterService, now: number, seen: SeenTasks): string | null {
   const { service, kind } = entry
   const crashes = listPresentCrashes(entry).filter(task => task.state !== 'rejected' || isMissingImage(task.error))
-  if (crashes.length === 0) return null
+  // An older migration must not run again.
+  if (crashes.length === 0 || kind !== 'server') return null
   // An idle slot keeps its old tasks. After a longer break, Swarm may have deleted the tasks of a later image that has worked.
   const since = findLastUpdateTime(service) - HOUR_MS
   const tasks = listKnownTasks(entry, seen).toSorted((one, other) => other.createdAt - one.createdAt)
@@ -151,10 +148,16 @@ export function findWorkingImage(entry: ClusterService, now: number, seen: SeenT
   if (last === undefined) return null
   const later = tasks.slice(0, tasks.indexOf(last))
   if (later.some(task => task.image === last.image && hasCrashed(task, kind))) return null
-  // With other mounts, the old program may not find its data.
-  if (crashes.some(({ template }) => template.mounts !== last.template.mounts)) return null
+  if (crashes.some(crash => mayFailBySettings(crash, last))) return null
   // Without a digest, the tag of the present image names the failing build.
   return [service.image, removeDigest(service.image)].includes(last.image) ? null : last.image
+}
+
+/** With other mounts, the old program may not find its data. A lower memory limit may kill it too. */
+function mayFailBySettings(crash: Task, worked: Task): boolean {
+  const [limit, oldLimit] = [crash.limit.memoryBytes, worked.limit.memoryBytes]
+  const isLower = limit > 0 && (oldLimit === 0 || limit < oldLimit)
+  return crash.template.mounts !== worked.template.mounts || (isLower && crash.exitCode === EXIT_SIGKILL)
 }
 
 /** The tasks that have crashed or were rejected since the last update or rollback began. */

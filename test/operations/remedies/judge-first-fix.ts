@@ -56,7 +56,7 @@ export function judgeOutage(swarm, remedy) {
   })
 }
 
-/** A rollback without "if" must lead to a version that runs. Its warning may say that no node can take it. */
+/** A rollback without "if" must lead to a version that runs. */
 export function judgeCertainRollback(swarm, remedy, steps, count) {
   const [, service] = /^docker service rollback (\w+)/.exec(remedy.command) ?? []
   if (service === undefined) return []
@@ -65,7 +65,7 @@ export function judgeCertainRollback(swarm, remedy, steps, count) {
   if (!isCertain) return []
   const after = continueCopy(swarm, copy => runCommands(copy, [...steps, remedy]))
   const { TaskTemplate, Mode } = after.call('GET', `/services/${service}`).value.Spec
-  const isExcused = Mode.Replicated?.Replicas === 0 || /stays? down/.test(formatRemedy(remedy))
+  const isExcused = Mode.Replicated?.Replicas === 0
   return !isBadVersion(TaskTemplate) && (isSteady(after, service) || isExcused)
     ? []
     : [`${service} does not run after: ${formatRemedy(remedy)}`]

@@ -22,6 +22,7 @@ const NO_PATH = 'invalid mount config for type "bind": bind source path does not
 const IMAGES = {
   'crash:1': exits(1_000),
   'late:1': exits(MINUTE_MS),
+  'done:1': { exit: { chance: 1, afterMs: [MINUTE_MS, MINUTE_MS], code: 0 } },
   'leak:1': exits(6 * MINUTE_MS),
   'slow:1': exits(8_000),
   'postgres:17': exits(1_000),
@@ -136,6 +137,43 @@ describe('a bad update gets its rollback first', () => {
         assert.equal(look(seen, name).pageCommands[0], `docker service rollback ${name}`)
     })
 
+  test('also soon after a good one, whose tasks have not run for long', t => {
+    const seen = update(watch(t, specOf('app')), 'app', withImage('shop/app:2')).pass(20, 5)
+    assertFirstCommand(look(update(seen, 'app', withVariable, withImage('late:1')).pass(280, 10)), ROLLBACK)
+  })
+
+  test('also with a constraint, if its lower limit would kill the old image too', t => {
+    const seen = watch(t, specOf('app', { hasVolume: true }))
+    const tie = template =>
+      Object.assign(template.Placement, { Constraints: [`node.id==${seen.swarm.tasks('app')[0].NodeID}`] })
+    setBehaviour(seen, 'shop/app:2', {})
+    assertFirstCommand(
+      look(update(seen, 'app', tie, withImage('shop/app:2'), limitTo(20 * MIB)).pass(60, 10)),
+      ROLLBACK,
+    )
+  })
+
+  test('also if a service on its network is stopped during its slow loop', t => {
+    const seen = watch(t, specOf('app', {}, onNetwork), specOf('tool', {}, onNetwork))
+    update(seen, 'app', withImage('leak:1')).pass(1_060, 20)
+    applyCommand(seen.swarm, 'docker service scale tool=0')
+    assertFirstCommand(look(seen.pass(60, 5)), ROLLBACK)
+  })
+
+  test('without a word about a service that was stopped long ago', t => {
+    const seen = watch(t, specOf('app', {}, onNetwork), specOf('tool', {}, onNetwork))
+    applyCommand(seen.swarm, 'docker service scale tool=0')
+    update(seen.pass(7_200, 3_600), 'app', withImage('crash:1')).pass(60, 10)
+    assert.match(look(seen).page, /^fix: Roll back first: docker/m)
+  })
+
+  test('with a condition if no node can run the previous version', t => {
+    const seen = watch(t, specOf('app', { constraints: ['node.hostname==node2'] }))
+    update(seen, 'app', withImage('crash:1'), template => Object.assign(template, { Placement: {} })).pass(30, 10)
+    seen.swarm.changeNode('node2', { Availability: 'drain' })
+    assert.match(look(seen.pass(30, 10)).page, /^fix: Roll back first, if a node can run the previous version/m)
+  })
+
   test('without a condition only if a task shows that the previous version has worked', t => {
     const seen = update(watch(t, specOf('app')), 'app', withImage('crash:1')).pass(60, 10)
     assert.match(look(seen).page, /^fix: Roll back first: docker service rollback app$/m)
@@ -214,6 +252,7 @@ describe('a deploy with a constraint and a crashing image', () => {
     const found = look(seen)
     assertFirstCommand(found, 'docker service update --no-resolve-image --image shop/app:1 app')
     assert.ok(!found.commands.includes(ROLLBACK))
+    assert.match(found.doctor, /^Return to shop\/app:1, .*app can't return to its previous settings/)
     applyCommand(seen.swarm, found.commands[0])
     assert.equal(seen.pass(400, 100).status().code, 0)
   })
@@ -427,6 +466,24 @@ describe('the warning that a node has rejected a version', () => {
   for (const behaviour of [{ isMissing: true }, { prepareError: 'no space left on device' }])
     test(`is not given for the rollback from that version, with ${Object.keys(behaviour)}`, t =>
       assert.deepEqual(listRejections(t, withImage('shop/app:2'), behaviour), []))
+})
+
+test('a rollback to the same missing image is not advised', t => {
+  const seen = watch(t, specOf('app'))
+  setBehaviour(seen, 'shop/app:1', { prepareError: 'No such image: shop/app:1' })
+  assertNoRollback(look(update(seen, 'app', withVariable).pass(60, 10)))
+})
+
+test('a job is not returned to its old image, which would run again', t => {
+  const seen = watch(t)
+  seen.swarm.create({
+    ...specOf('app', { restart: { Condition: 'on-failure' } }, withImage('done:1')),
+    Mode: { ReplicatedJob: {} },
+  })
+  update(seen.pass(90, 10), 'app', withImage('crash:1')).pass(30, 10)
+  const { page } = look(update(seen, 'app', withVariable).pass(30, 10))
+  assert.match(page, /^failed: /m)
+  assert.doesNotMatch(page, /Return to/)
 })
 
 test('a rollback whose image is gone is repaired by a second one', t => {
