@@ -91,6 +91,18 @@ const PROBLEMS: Record<string, Problem> = {
     command: /rollback/,
     make: swarm => createAndUpdate(swarm, serviceSpec('api', { update: { Monitor: 1e9 } }), { Image: 'crash:late' }),
   },
+  'a crashing image that is deployed twice': {
+    kind: 'crash-loop',
+    command: /--image app:8 api$/,
+    make: swarm => {
+      setHistoryLimit(swarm, 50)
+      swarm.create(serviceSpec('api'))
+      for (const ContainerSpec of [{ Image: 'crash:late' }, { Image: 'crash:late', Env: ['LOG=debug'] }]) {
+        swarm.pass(120_000)
+        swarm.changeService('api', old => withTemplate(old, { ContainerSpec }))
+      }
+    },
+  },
   'a rollback to a removed secret': {
     kind: 'crash-loop',
     command: /--secret-add/,

@@ -56,19 +56,18 @@ export function judgeOutage(swarm, remedy) {
   })
 }
 
-/** A rollback without "if" must lead to a version that runs. */
-export function judgeCertainRollback(swarm, remedy, steps, count) {
+/** A rollback without "if" must lead to a version that runs. No step before any rollback may overwrite a good previous spec. */
+export function judgeRollbackResult(swarm, remedy, steps, count) {
   const [, service] = /^docker service rollback (\w+)/.exec(remedy.command) ?? []
   if (service === undefined) return []
   const isCertain = !/\bif\b/i.test(remedy.instruction)
   count(`rollback ${isCertain ? 'without' : 'with'} if`)
-  if (!isCertain) return []
+  const read = one => one.call('GET', `/services/${service}`).value
   const after = continueCopy(swarm, copy => runCommands(copy, [...steps, remedy]))
-  const { TaskTemplate, Mode } = after.call('GET', `/services/${service}`).value.Spec
-  const isExcused = Mode.Replicated?.Replicas === 0
-  return !isBadVersion(TaskTemplate) && (isSteady(after, service) || isExcused)
-    ? []
-    : [`${service} does not run after: ${formatRemedy(remedy)}`]
+  const { TaskTemplate, Mode } = read(after).Spec
+  const isDown = Mode.Replicated?.Replicas !== 0 && !isSteady(after, service)
+  const isSpoilt = isBadVersion(TaskTemplate) && !isBadVersion(read(swarm).PreviousSpec.TaskTemplate)
+  return isSpoilt || (isCertain && isDown) ? [`${service} does not run after: ${formatRemedy(remedy)}`] : []
 }
 
 /** The operations that Enter starts for a fix, or that a user starts for its sentence about a label. */

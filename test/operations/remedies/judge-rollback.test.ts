@@ -74,16 +74,18 @@ function look({ app }, name = 'app') {
   const { state } = app.type(`:why ${name}`).press('enter')
   app.state = before
   const facts = slotFacts(state)
+  const frame = frameOf(state)
   const fixes = diagnosisOf(state)
     .filter(({ severity, subjects }) => severity !== 'advice' && subjects[0].name.split('.')[0] === name)
     .flatMap(finding => findShownRemedies(finding, finding.subjects[0], state))
   return {
     facts,
+    frame,
     page: facts.map(fact => `${fact.label}: ${textOfFact(fact)}`).join('\n'),
     pageCommands: facts.flatMap(({ command = '' }) => (changesSwarm(command) ? command : [])),
     doctor: fixes.map(formatRemedy).join('\n'),
     commands: fixes.map(({ command }) => command).filter(changesSwarm),
-    hasKey: frameOf(state).split('\n').at(-1).includes('u roll back'),
+    hasKey: frame.split('\n').at(-1).includes('u roll back'),
   }
 }
 
@@ -300,6 +302,7 @@ describe('a client that crashes', () => {
       const found = crashClient(t, { breakDb })
       assert.match(found.page, /^cause: db may be the cause: it went down just before these crashes/m)
       assert.match(found.doctor, /^First find out why db is down/)
+      assert.doesNotMatch(found.frame, /failing after the update/)
       assertNoRollback(found)
     })
 

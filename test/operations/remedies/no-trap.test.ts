@@ -29,7 +29,7 @@ import {
   listPinnedNodes,
   readSlot,
 } from './judge-advice.ts'
-import { judgeCertainRollback, judgeOutage, judgeRedNotes } from './judge-first-fix.ts'
+import { judgeOutage, judgeRedNotes, judgeRollbackResult } from './judge-first-fix.ts'
 import { playStory, story, storyOfDeploy, storyOfMove } from './play-past.ts'
 
 const SEEDS = [SEED, SEED + 1, SEED + 2]
@@ -203,7 +203,7 @@ function listOffers({ log }, cluster) {
 const judgeRollbacks = (swarm, cluster, count) =>
   listOffers(swarm, cluster).flatMap(({ remedy, before }) => {
     for (const [, words] of remedy.instruction.matchAll(/^(Return to|First find out why|Resume it if)/g)) count(words)
-    return judgeCertainRollback(swarm, remedy, listStepsBefore(remedy, before), count)
+    return judgeRollbackResult(swarm, remedy, listStepsBefore(remedy, before), count)
   })
 
 /** The first fix of each finding, apart from those that only look. */

@@ -12,6 +12,7 @@ import {
   formatServiceMode,
   formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
+import { findSuspectPeer } from '../../../swarm/cluster/down-peers.ts'
 import { hasNoNode } from '../../../swarm/cluster/placement.ts'
 import { findUnplacedReplacements, formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
@@ -31,6 +32,7 @@ import { Line } from '../../components/line.tsx'
 import { swarmNow } from '../../state/clock.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
+import { seenTasksOf } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import { hasRollbackFix } from '../doctor/diagnosis.ts'
@@ -112,7 +114,7 @@ function updateRow(entry: ClusterService, cluster: Cluster, state: State): Row {
   )
   const keys = formatWaysToFinish(ways, listChangeBindings(state))
   const reason = explainUpdate(entry, cluster, problem, state)
-  const isFailing = problem === 'failing'
+  const isFailing = problem === 'failing' && findSuspectPeer(entry, cluster, seenTasksOf(state)) === null
   const change = update.state === 'completed' ? 'update' : 'rollback'
   return [
     span(isFailing ? `failing after the ${change}` : `${text}${counts}`, updateLook(update.state, problem)),
