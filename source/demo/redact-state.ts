@@ -31,9 +31,9 @@ export function redactState(state: State): State {
   const { reading, resources, inspectBaseline, log, maintenance } = state.swarm
   const { screen } = currentView(state)
   const { prompt } = state.ui.navigation
+  const showsSpecs = screen.kind === 'service' || screen.kind === 'slot'
   return withSwarm(redactQuestion(prompt === null ? state : withNavigation(state, { prompt: redactPrompt(prompt) })), {
-    reading:
-      reading === null || screen.kind !== 'service' ? reading : { ...reading, cluster: redactCluster(reading.cluster) },
+    reading: reading === null || !showsSpecs ? reading : { ...reading, cluster: redactCluster(reading.cluster) },
     resources: Object.fromEntries(Object.entries(resources).map(([key, resource]) => [key, redactResource(resource)])),
     inspectBaseline:
       inspectBaseline?.value == null || screen.kind !== 'inspect' || screen.ref === undefined
