@@ -26,7 +26,7 @@ import {
 import { explainNewPlacement } from '../data/new-placement.ts'
 import { isRollback, operationRemedy, type Proposal, type Remedy, rollbackRemedy } from './remedy.ts'
 
-/** Advice without a condition needs a task which shows that the previous version has worked. */
+/** Whether a rollback is advised, and on which condition. `certain` and `again` need a task of its version that has worked. */
 export type RollbackVerdict =
   | 'none'
   | 'certain'

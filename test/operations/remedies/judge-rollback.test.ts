@@ -454,21 +454,16 @@ describe('a task that is rejected for a path', () => {
       assertFirstCommand(look(reject(t, options, ...changes).seen), ROLLBACK))
 })
 
-describe('the warning that a node has rejected a version', () => {
-  function listRejections(context, change, behaviour) {
-    const seen = watch(context, specOf('app', { replicas: 3, maxReplicasPerNode: 1 }))
-    setBehaviour(seen, 'shop/app:2', behaviour)
-    update(seen, 'app', change).pass(60, 10)
-    const { cluster } = seen.app.state.swarm.reading
-    const rollback = { kind: 'roll-back', ...serviceOn(seen.swarm, 'app') }
-    return findRisks([rollback], cluster, rehearseOn(seen.swarm, [rollback])).filter(({ text }) =>
-      /rejected/.test(text),
-    )
-  }
-
-  for (const behaviour of [{ isMissing: true }, { prepareError: 'no space left on device' }])
-    test(`is not given for the rollback from that version, with ${Object.keys(behaviour)}`, t =>
-      assert.deepEqual(listRejections(t, withImage('shop/app:2'), behaviour), []))
+test('the rollback of an update whose pull is stuck has no warning that the node rejected this version', t => {
+  const swarm = simulatedSwarm({ managers: 1, engines: ['29.7.2'] })
+  swarm.create(specOf('app', { replicas: 3, maxReplicasPerNode: 1 }))
+  swarm.pass(MINUTE_MS)
+  for (const machine of Object.values(swarm.simulator.world.machines)) machine.isDnsBroken = true
+  const seen = update(new Onlookers(t, swarm), 'app', withImage('shop/app:2')).pass(120, 10)
+  assert.match(look(seen).page, /^cause: node\d can't resolve/m)
+  const rollback = { kind: 'roll-back', ...serviceOn(swarm, 'app') }
+  const risks = findRisks([rollback], seen.app.state.swarm.reading.cluster, rehearseOn(swarm, [rollback]))
+  assert.doesNotMatch(risks.map(({ text }) => text).join('\n'), /rejected/)
 })
 
 test('a rollback to the same missing image is not advised', t => {
