@@ -20,15 +20,16 @@ import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import type { LogTail } from '../swarm/logs/tail.ts'
 import { maskSetting, maskTextStrictly, type TextMasker } from '../swarm/masking/mask-text.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
+import type { ContainerEnd, ContainerEnds } from '../swarm/snapshot/container-end.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { maskVariableRows, redactArguments, redactPrompt } from './redact-prompt.ts'
 
 /**
  * Replaces data that a recording of the swarm does not contain either: commands and their arguments, environment
- * variables, health checks, the content of configs and log lines. `maskTexts` masks the passwords in other texts.
+ * variables, health checks and their output, the content of configs and log lines. `maskTexts` masks the passwords in other texts.
  */
 export function redactState(state: State): State {
-  const { reading, resources, inspectBaseline, log, maintenance } = state.swarm
+  const { reading, resources, inspectBaseline, log, maintenance, containerEnds } = state.swarm
   const { screen } = currentView(state)
   const { prompt } = state.ui.navigation
   const showsSpecs = screen.kind === 'service' || screen.kind === 'slot'
@@ -40,6 +41,7 @@ export function redactState(state: State): State {
         ? inspectBaseline
         : { ...inspectBaseline, value: redactObject(inspectBaseline.value, screen.ref.kind) },
     log: log === null ? null : { ...log, chunks: log.chunks.map(redactLogChunk) },
+    containerEnds: redactContainerEnds(containerEnds),
     maintenance: { ...maintenance, run: maintenance.run && redactMaintenance(maintenance.run) },
   })
 }
@@ -109,6 +111,15 @@ const redactObject = memoizeLast((value: object, kind: ObjectKind): object => {
 })
 
 const redactLogTail = (tail: LogTail): LogTail => ({ ...tail, lines: tail.lines.map(() => NOT_RECORDED) })
+
+const redactContainerEnds = memoize(
+  (ends: ContainerEnds): ContainerEnds => new Map([...ends].map(([id, end]) => [id, end && redactContainerEnd(end)])),
+)
+
+const redactContainerEnd = ({ failedCheck, ...end }: ContainerEnd): ContainerEnd => ({
+  ...end,
+  failedCheck: failedCheck && { ...failedCheck, lines: hideList(failedCheck.lines) },
+})
 
 const redactLogChunk = memoize(
   (chunk: LogChunk): LogChunk => ({

@@ -199,6 +199,7 @@ const MAY_NEED_TIME: ReadonlySet<Effect['kind']> = new Set([
   'read-usage',
   'read-health',
   'read-inventory',
+  'read-containers',
   'check-images',
   'list-images',
   'reach-task',

@@ -84,7 +84,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
   rejected: {
     ...REPORTED_SWARMS['slow-and-old'],
     service: 'auth',
-    expectedTexts: [/auth\.1 is not running/, /No such image: reg\.lan:5000\/auth:7/, /--with-registry-auth auth/],
+    expectedTexts: [/auth\.1 is not running/, /No such image: reg\.lan:5000\/auth:7/, /registry.* login/],
   },
   failed: {
     reading: createReading(

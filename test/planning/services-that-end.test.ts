@@ -96,6 +96,17 @@ test('a docker CLI that waits for a migration can go on, and the plan advises --
   assert.match(printPlan(plan), /add --detach.*1 task started on .*Assumed to complete: migrate/s)
 })
 
+test('the restart condition any is a warning for a migration, and changes no exit code', () => {
+  const plan = planRequests(swarmAfterRuns(), ({ changeService }) =>
+    changeService('migrate', spec => ({
+      ...spec,
+      TaskTemplate: { ...spec.TaskTemplate, RestartPolicy: { Condition: 'any' } },
+    })),
+  )
+  assert.match(printPlan(plan), /✗ .*a migration or setup task would run again and again/)
+  assert.equal(judgePlan(plan), 'changes')
+})
+
 describe('the failure action rollback', () => {
   const spec: ApiServiceSpec = { ...ENDING_SERVICES.migrate, UpdateConfig: { FailureAction: 'rollback', Monitor: 5e9 } }
   const planChange = (change: (spec: ApiServiceSpec) => ApiServiceSpec) =>

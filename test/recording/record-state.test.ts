@@ -57,7 +57,11 @@ const UNRECORDED_LISTS: ReadonlySet<string> = new Set(['Command', 'Args', 'Env',
 /** Leaves out the raw specs, which only the inspect screen shows. */
 function readWithoutSpecs(reading: ApiReading) {
   const snapshot = readSnapshot(reading)
-  return { ...snapshot, services: snapshot.services.map(({ specs: _, ...service }) => service) }
+  return {
+    ...snapshot,
+    apiCluster: readSwarmSettings(snapshot.apiCluster),
+    services: snapshot.services.map(({ specs: _, ...service }) => service),
+  }
 }
 
 test('a restored reading has the same content as the original', () => {

@@ -68,7 +68,12 @@ function findNodeNeeds(state: State, inventory: readonly string[]): NodeNeeds {
   ]
   const merge = (topic: NodeTopic) =>
     [...new Set(all.flatMap((needs: Partial<NodeNeeds>) => needs[topic] ?? []))].slice(0, MAX_READ_NODES)
-  return { usage: merge('usage'), health: merge('health'), inventory: merge('inventory') }
+  return {
+    usage: merge('usage'),
+    health: merge('health'),
+    inventory: merge('inventory'),
+    container: merge('container'),
+  }
 }
 
 function findNeedsOfPanels(state: State): readonly Partial<NodeNeeds>[] {

@@ -33,6 +33,7 @@ import { readNodesNow } from '../features/nodes/read-nodes.ts'
 import { stopTrackingLast } from '../features/operations/stop-tracking.ts'
 import { targetServices } from '../features/operations/targets.ts'
 import { openRebalance } from '../features/rebalance/rebalance-keys.ts'
+import { requestRecoveryCard } from '../features/recovery/recovery.ts'
 import { leaveCopy, repeatShownWhatIf } from '../features/what-if/what-if-command.ts'
 import { findChecksTab } from '../screens/checks/checks.ts'
 import { findLogSubject } from '../screens/logs/find-log-subject.ts'
@@ -42,6 +43,7 @@ import type { Action, CommandObjectKind } from '../state/action.ts'
 import { notify, withNavigation } from '../state/change-state.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import { keyHint } from '../state/key-hints.ts'
+import { lacksLeader, mayHaveLostQuorum } from '../state/lost-quorum.ts'
 import { explainMissingTasks, explainReadOnlyPast } from '../state/read-only-reason.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
@@ -97,7 +99,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('why', ['w'], "why it isn't running", {
     barLabel: 'why',
     menuLabel: 'explain why',
-    run: state => stay(openWhyOrWorst(state)),
+    run: state => stay(lacksLeader(state) ? requestRecoveryCard(state) : openWhyOrWorst(state)),
     whyNot: explainMissingTasks,
     isUseful: canExplain,
     isUrgent: isWhyUrgent,
@@ -252,6 +254,7 @@ const isOnService = (state: State): boolean =>
 
 /** Whether `w` explains a problem of the selected item. The list of all tasks always offers it. */
 function canExplain(state: State): boolean {
+  if (lacksLeader(state)) return mayHaveLostQuorum(state)
   const isOnObject = activeKeyGroups(state).some(group => ['service', 'task', 'node', 'stack'].includes(group))
   if (!isOnObject || countRows(state) === 0) return false
   if (currentView(state).screen.kind !== 'tasks' && isHealthyTaskSelected(state)) return false

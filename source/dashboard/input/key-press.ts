@@ -18,6 +18,7 @@ import { newestEntryNumber } from '../state/journal.ts'
 import { findKeyBinding } from '../state/key-bindings.ts'
 import { keyHint } from '../state/key-hints.ts'
 import { LAYOUT_NOTICE } from '../state/keyboard-layout.ts'
+import { lacksLeader } from '../state/lost-quorum.ts'
 import type { State } from '../state/state.ts'
 import { isTerminalTooSmall } from '../state/terminal-size.ts'
 import { isDockerCommand } from './docker-commands.ts'
@@ -103,6 +104,8 @@ export function isTyping({ ui, swarm: { operations } }: State): boolean {
 function pressUnderCard(state: State, key: string): Step | null {
   const action = findGeneralAction(state, key)
   if (action?.name === 'help' || action?.name === 'quit') return action.run(state)
+  // Without a leader, this key opens the card.
+  if (action?.name === 'why' && lacksLeader(state)) return stay(state)
   if (state.past === null) {
     const isPrompt = action?.name === 'filter' || action?.name === 'command'
     return isPrompt ? action.run(withRecovery(state, { isCardClosed: true })) : null

@@ -8,12 +8,15 @@ import { moveInLane } from '../features/navigation/open-history.ts'
 import { openSelected } from '../features/navigation/open-item.ts'
 import { scrollFocusedDetail } from '../features/navigation/scroll-details.ts'
 import { moveFocus, moveSelection, selectRow } from '../features/navigation/views.ts'
+import { requestRecoveryCard } from '../features/recovery/recovery.ts'
 import { findChecksTab } from '../screens/checks/checks.ts'
 import { measureWork } from '../screens/maintenance/maintenance.tsx'
 import { chooseWorkContent, layOutWork } from '../screens/maintenance/work-panel.tsx'
 import { matrixColumns } from '../screens/matrix/matrix.ts'
 import { findNextStack } from '../screens/overview/service-lines.ts'
 import { measureBody } from '../screens/place-panels.ts'
+import { NO_LEADER_ID } from '../screens/problems/problem-list.ts'
+import { selectedId } from '../screens/registry.ts'
 import { notify, withView } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { keyHint } from '../state/key-hints.ts'
@@ -43,9 +46,11 @@ export function moveSideways(state: State, direction: 1 | -1): Step {
   return stay(focus === 'matrix' ? moveInMatrix(state, direction) : moveFocus(state, direction))
 }
 
-/** Opens the selected item. In inspect, folds or unfolds the selected part. */
+/** Opens the selected item, or the recovery for a missing leader. In inspect, folds or unfolds the selected part. */
 export function openOrFold(state: State): Step {
-  return currentView(state).focus === 'inspect' ? foldSelected(state) : stay(openSelected(state))
+  const { focus } = currentView(state)
+  if (focus === 'problems' && selectedId(state, focus) === NO_LEADER_ID) return stay(requestRecoveryCard(state))
+  return focus === 'inspect' ? foldSelected(state) : stay(openSelected(state))
 }
 
 /** Goes to the next or previous search hit. */

@@ -72,6 +72,7 @@ const RULES: { readonly [Kind in Effect['kind']]: Rule<Effect & { readonly kind:
   'read-usage': 'perform',
   'read-health': 'perform',
   'read-inventory': 'perform',
+  'read-containers': 'perform',
   'list-images': 'perform',
   'reach-task': 'perform',
   'operate-on-node': 'perform',

@@ -11,6 +11,7 @@ import { createSshMachines } from '../../connections/ssh-machines.ts'
 import { explainMembershipProblem, requestLeave } from '../../engine/change-membership.ts'
 import { okResult } from '../../engine/engine.ts'
 import type { ConnectUnixSocket } from '../../engine/http/open-socket.ts'
+import { readContainerEnds } from '../../engine/nodes/read-container-ends.ts'
 import { listUnusedImages, markPulledImages, readHealth } from '../../engine/nodes/read-health.ts'
 import { readInventory } from '../../engine/nodes/read-inventory.ts'
 import { performOperation } from '../../engine/perform-operation.ts'
@@ -87,6 +88,13 @@ export function createNodePerformer(
     return read.ok ? { ok: true, value: { nodeId: target.node.id, inventory: read.value } } : read
   }
 
+  async function readContainers({ target, tasks }: EffectOf<'read-containers'>): Promise<NodeResult<NodeAnswer>> {
+    const read = await links.use(target, ({ client }) =>
+      within(LIMITS.callsMs.nodeRead, signal => readContainerEnds(client, tasks, signal)),
+    )
+    return read.ok ? { ok: true, value: { nodeId: target.node.id, containerEnds: read.value } } : read
+  }
+
   const listImages = ({ target, neededImages }: EffectOf<'list-images'>) =>
     links.use(target, async ({ client }, { commandLine }) => {
       const unused = await within(LIMITS.callsMs.nodeRead, signal => listUnusedImages(client, neededImages, signal))
@@ -148,8 +156,9 @@ export function createNodePerformer(
           const result = await (effect.kind === 'read-usage' ? readUsage(effect) : readNodeHealth(effect))
           return dispatch({ kind: 'node-answered', requestId: effect.requestId, nodeId: effect.target.node.id, result })
         }
-        case 'read-inventory': {
-          const result = await readNodeInventory(effect)
+        case 'read-inventory':
+        case 'read-containers': {
+          const result = await (effect.kind === 'read-inventory' ? readNodeInventory(effect) : readContainers(effect))
           return dispatch({ kind: 'node-answered', requestId: effect.requestId, nodeId: effect.target.node.id, result })
         }
         case 'reach-task':

@@ -163,6 +163,7 @@ export function createPerform(
       case 'read-usage':
       case 'read-health':
       case 'read-inventory':
+      case 'read-containers':
       case 'list-images':
       case 'reach-task':
       case 'operate-on-node':

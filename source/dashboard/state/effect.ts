@@ -16,6 +16,7 @@ import type { ManagerAddress } from '../../swarm/connection/connection-settings.
 import type { ReadingScope } from '../../swarm/connection/reading-periods.ts'
 import type { NodeTarget } from '../../swarm/nodes/node-target.ts'
 import type { Resources } from '../../swarm/snapshot/node.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
 import type { AppEvent } from './event.ts'
 import type { EditDraft } from './form.ts'
 import type { CheckImages } from './inventory.ts'
@@ -202,6 +203,7 @@ export type NodeEffect =
     })
   | (NodeRequest & { readonly kind: 'read-health'; readonly neededImages: readonly string[] })
   | (NodeRequest & { readonly kind: 'read-inventory'; readonly containers: readonly ServiceContainer[] })
+  | (NodeRequest & { readonly kind: 'read-containers'; readonly tasks: readonly Pick<Task, 'id' | 'containerId'>[] })
   | (NodeRequest & { readonly kind: 'list-images'; readonly neededImages: readonly string[] })
   /** Answered like `operate`. */
   | (NodeRequest & { readonly kind: 'operate-on-node'; readonly operation: Prune | RestartTask })

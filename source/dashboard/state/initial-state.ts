@@ -1,4 +1,5 @@
 import { NO_INVENTORY } from '../../swarm/cluster/inventory.ts'
+import { NO_CONTAINER_ENDS } from '../../swarm/snapshot/container-end.ts'
 import { PLAIN_TERMINAL } from '../../text/theme/terminal.ts'
 import { NO_MAINTENANCE } from './maintenance.ts'
 import { NO_NODE_REPORTS } from './node-reports.ts'
@@ -98,6 +99,7 @@ export function createInitialState(options: {
       trends: [],
       nodeReports: NO_NODE_REPORTS,
       inventory: NO_INVENTORY,
+      containerEnds: NO_CONTAINER_ENDS,
       nodeRequests: NO_NODE_REQUESTS,
       networkCheck: null,
       networkFaults: [],

@@ -57,6 +57,17 @@ export function judgeLeaderlessPhase(state: State): LeaderlessTime['phase'] {
   return majority === 'lost' && isReported ? 'no-quorum' : 'election'
 }
 
+/** Whether the swarm has no leader, or one without a majority, and the machines of the managers do not rule out a loss. */
+export function mayHaveLostQuorum(state: State): boolean {
+  const majority = judgeMajority({ managers: countManagers(state), leaderlessMs: measureLeaderlessMs(state) })
+  return lacksLeader(state) && majority !== 'up'
+}
+
+/** A leader that has lost its majority still answers for up to 20 s, but can change nothing. */
+export const lacksLeader = ({ swarm: { polling, reading } }: State): boolean =>
+  polling.link.kind === 'no-leader' ||
+  (reading !== null && reading.cluster.quorum.members.length > 0 && !reading.cluster.quorum.hasQuorum)
+
 /** Whether the swarm has had no leader for longer than a usual election takes, and its majority may be lost. */
 export function isElectionOverdue(state: State): boolean {
   const { link, leaderless } = state.swarm.polling

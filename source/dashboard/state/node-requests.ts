@@ -1,11 +1,19 @@
 import type { NodeReport } from '../../recording/line.ts'
 import type { NodeInventory } from '../../swarm/cluster/inventory.ts'
 import type { NodeProblem } from '../../swarm/nodes/node-problem.ts'
+import type { ContainerEnds } from '../../swarm/snapshot/container-end.ts'
 
-/** `usage`: CPU and memory of the node's tasks. `health`: its disk, unused images and clock. `inventory`: its images, and the volumes of its tasks. */
-export type NodeTopic = 'usage' | 'health' | 'inventory'
+export type NodeTopic =
+  /** CPU and memory of the node's tasks. */
+  | 'usage'
+  /** Its disk, unused images and clock. */
+  | 'health'
+  /** Its images, and the volumes of its tasks. */
+  | 'inventory'
+  /** The container of the failed task that the screen explains. */
+  | 'container'
 
-export type NodeAnswer = NodeReport & { readonly inventory?: NodeInventory }
+export type NodeAnswer = NodeReport & { readonly inventory?: NodeInventory; readonly containerEnds?: ContainerEnds }
 
 /** The IDs of the nodes that are read for each topic, the most important first. */
 export type NodeNeeds = { readonly [Topic in NodeTopic]: readonly string[] }
@@ -39,7 +47,7 @@ export type NodeAttempt = {
   readonly failureCount: number
 }
 
-export const NODE_TOPICS: readonly NodeTopic[] = ['inventory', 'health', 'usage']
+export const NODE_TOPICS: readonly NodeTopic[] = ['container', 'inventory', 'health', 'usage']
 
 /** Whether the last answer of the node is so recent that its connection is still open. Each host has its own. */
 export function isConnectionOpen(requests: RequestsToNode | undefined, host: number, now: number): boolean {
@@ -51,7 +59,7 @@ export function isConnectionOpen(requests: RequestsToNode | undefined, host: num
 
 const OPEN_FOR_MS = 150_000
 
-const NO_NODE_NEEDS: NodeNeeds = { usage: [], health: [], inventory: [] }
+const NO_NODE_NEEDS: NodeNeeds = { usage: [], health: [], inventory: [], container: [] }
 export const NO_NODE_REQUESTS: NodeRequests = { needs: NO_NODE_NEEDS, keepsTrends: null, byNode: new Map() }
 
 /** The most nodes that are read for one screen. */

@@ -8,6 +8,7 @@ import type { ConnectionSettings } from '../../swarm/connection/connection-setti
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
 import type { KnownFault } from '../../swarm/network/known-faults.ts'
 import type { SecretContent } from '../../swarm/rules/secret-rules.ts'
+import type { ContainerEnds } from '../../swarm/snapshot/container-end.ts'
 import type { Terminal } from '../../text/theme/terminal.ts'
 import type { ThemeName } from '../../text/theme/themes.ts'
 import type { DisplayClock } from './display-clock.ts'
@@ -70,6 +71,7 @@ export type SwarmState = {
   readonly nodeReports: NodeReports
   readonly nodeRequests: NodeRequests
   readonly inventory: DatedInventory
+  readonly containerEnds: ContainerEnds
   readonly networkCheck: NetworkCheck | null
   /** Outlast the check that has found them. They are never recorded. */
   readonly networkFaults: readonly KnownFault[]

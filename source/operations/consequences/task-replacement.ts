@@ -1,9 +1,9 @@
 import { formatNames } from '../../basics/name-lists.ts'
-import { formatCount } from '../../basics/text.ts'
+import { capitalise, formatCount } from '../../basics/text.ts'
 import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
-import { endsByItself } from '../../swarm/cluster/service-kind.ts'
+import { endsByItself, isAlwaysServer } from '../../swarm/cluster/service-kind.ts'
 import { isRecycling } from '../../swarm/cluster/slot-condition.ts'
 import { judgePausedUpdate } from '../../swarm/cluster/update-condition.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -145,8 +145,18 @@ export function explainNewRun(entry: ClusterService): readonly Risk[] {
   ]
 }
 
+/** The risk of the restart condition `any`. A worker that has exited with 0 looks like a migration that has finished. */
+export function explainEndlessRuns(entry: ClusterService): readonly Risk[] {
+  const { service, slots } = entry
+  const hasCompleted = slots.some(({ tasks }) => tasks.some(({ state }) => state === 'complete'))
+  if (!hasCompleted || isAlwaysServer(service)) return []
+  const clause = 'a migration or setup task would run again and again'
+  return [{ ...warning('runs-endlessly', entry, capitalise(clause)), clause }]
+}
+
 function explainUpdatedRun(entry: ClusterService, next: Service): readonly Risk[] {
-  const run = explainNewRun(entry)
+  const isNowRestarted = next.restartCondition === 'any' && entry.service.restartCondition !== 'any'
+  const run = [...(isNowRestarted ? explainEndlessRuns(entry) : []), ...explainNewRun(entry)]
   const rollback = run.length === 0 ? null : explainRollbackOfRun(next)
   return rollback === null ? run : [...run, warning('undone-by-swarm', entry, rollback)]
 }

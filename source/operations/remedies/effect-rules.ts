@@ -17,6 +17,7 @@ import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import { explainAdmittedUpdates, explainWaitingUpdate } from '../activate.ts'
+import { explainEndlessRuns } from '../consequences/task-replacement.ts'
 import { explainAdmitted } from '../data/data-effect.ts'
 import { formatEmptyStartElsewhere, formatMounts } from '../data/explain-data-loss.ts'
 import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
@@ -116,6 +117,8 @@ function applyRule(remedy: Remedy, cluster: Cluster, context: AdviceContext): re
       return service === undefined ? [] : applyRollbackVerdict(remedy, service, cluster, seen)
     case 'new-version':
       return service === undefined ? [remedy] : [{ ...remedy, risks: [warnOfNewVersion(service, cluster)] }]
+    case 'repeat':
+      return [{ ...remedy, risks: service === undefined ? [] : explainEndlessRuns(service) }]
     default:
       return assertNever(remedy.effect)
   }

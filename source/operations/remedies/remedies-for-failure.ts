@@ -66,12 +66,22 @@ export function remediesForEndedTask(task: Task, service: Service, cluster: Clus
   // Any other restart condition leaves a server down after each exit with 0, as when its machine shuts down.
   return [
     ...listFixes(task, service, cluster),
-    update('If it should always run, restart it after every exit', '--restart-condition', 'any'),
+    keepRunningRemedy(service, cluster),
     ...(isAlwaysServer(service)
       ? []
       : [manualRemedy('other', `If it is meant to end, label it ${KEEPS_RUNNING_LABEL}=false`)]),
   ]
 }
+
+/** For a service that Swarm does not restart after an exit with 0. */
+export const keepRunningRemedy = (service: Service, cluster: Cluster): Proposal =>
+  updateRemedy(
+    'repeat',
+    `If it should keep running, restart it after every exit${formatReplacement(service, cluster)}`,
+    service,
+    { flags: ['--restart-condition', 'any'], tasks: 'replaced' },
+    cluster,
+  )
 
 /** For a task that stays in a state before Running. After an error, its node repeats every step but the pull. */
 export function remediesForStuckTask(
@@ -128,7 +138,14 @@ function offerRollback(task: Task, service: Service, cluster: Cluster): readonly
 }
 
 function toProposal(fix: Fix, { nodeId }: Task, service: Service, cluster: Cluster): Proposal {
-  const { effect, instruction, command, flags, change } = fix
+  const { effect, instruction, command, flags, replicas, change } = fix
+  if (replicas !== undefined)
+    return operationRemedy(
+      effect,
+      instruction,
+      { kind: 'scale', serviceId: service.id, name: service.name, replicas },
+      cluster,
+    )
   if (change === 'restarts-engine')
     return restartRemedy(instruction, { nodeId, name: formatNodeName(nodeId, cluster) }, cluster)
   if (change === 'prunes-images') return pruneRemedy(instruction, nodeId)

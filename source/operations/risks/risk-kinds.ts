@@ -103,6 +103,8 @@ export const RISK_COLOURS = {
   /** A node no longer serves a host port, but other nodes do. */
   'port-closes': 'plain',
   'runs-again': 'yellow',
+  /** A task that may be meant to run once is restarted after every exit. */
+  'runs-endlessly': 'red',
   'stops-run': 'yellow',
   'misses-run': 'yellow',
   'uses-attempt': 'plain',

@@ -81,7 +81,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ...describe(['old-options'], warnOf('update')),
     ...describeRisks(listDataRisks(effects, context), formatDataRisk).slice(0, 1),
     ...describe(['port-moves'], risk => (risk.weight === 'info' ? null : warning('port', clauseOf(risk)))),
-    ...describe(['untied'], warnOf('update')),
+    ...describe(['untied', 'runs-endlessly'], warnOf('update')),
     ...describe(['worker-socket'], warnOf('failing')),
     ...findUndoneRotations(effects),
     ...findSystemPorts(effects),

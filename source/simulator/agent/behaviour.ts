@@ -1,6 +1,6 @@
 import { isInteger } from '../../basics/exact-json.ts'
 import { EXIT_SIGKILL, EXIT_SIGTERM } from '../../basics/exit-codes.ts'
-import { MILLISECOND_NS } from '../../basics/time-units.ts'
+import { MILLISECOND_NS, SECOND_MS } from '../../basics/time-units.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import type {
   Container,
@@ -30,19 +30,24 @@ const SHORTEST_RUN_MS = 100
 /** Schedules when a container that starts now exits and how its health changes, from its image's behaviour. */
 export function scheduleEvents(world: World, workload: Workload, container: Container): ContainerSchedule {
   const { behaviour, assigned } = workload
-  const limit = assigned.spec.Resources?.Limits?.MemoryBytes ?? 0
-  const isOutOfMemory = limit > 0 && behaviour.memoryBytes > limit
+  const isOverLimit = exceedsMemoryLimit(assigned.spec, behaviour)
   const exit = drawExit(world, workload)
   return {
     ...drawHealth(world, workload, container),
-    isOutOfMemory,
-    exitAt: isOutOfMemory
+    // A scenario imitates a lack of memory by the exit code of a kill.
+    isOutOfMemory: isOverLimit || (exit?.code === EXIT_SIGKILL && behaviour.setByScenario.includes('exit')),
+    exitAt: isOverLimit
       ? world.now + drawWithin(world.random, OUT_OF_MEMORY_MS)
       : exit !== null
         ? world.now + Math.max(SHORTEST_RUN_MS, drawWithin(world.random, exit.afterMs))
         : null,
-    exitCode: isOutOfMemory ? EXIT_SIGKILL : (exit?.code ?? 0),
+    exitCode: isOverLimit ? EXIT_SIGKILL : (exit?.code ?? 0),
   }
+}
+
+function exceedsMemoryLimit({ Resources }: ApiTaskSpec, { memoryBytes }: ImageBehaviour): boolean {
+  const limit = Resources?.Limits?.MemoryBytes ?? 0
+  return limit > 0 && memoryBytes > limit
 }
 
 function drawExit(world: World, { behaviour, assigned }: Workload): ImageBehaviour['exit'] {
@@ -91,8 +96,10 @@ export function readHealthCheck(value: unknown): ContainerHealthCheck | null {
   const check = value as Readonly<Record<string, unknown>>
   const test: unknown = Array.isArray(check.Test) ? check.Test[0] : undefined
   if (test !== 'CMD' && test !== 'CMD-SHELL') return null
+  const failure = predictCheckFailure(check)
   return {
-    alwaysFails: isFailingCheck(check),
+    alwaysFails: failure !== null,
+    failure: failure ?? PROGRAM_FAILURE,
     intervalMs: toMilliseconds(check.Interval, 30_000),
     startIntervalMs: toMilliseconds(check.StartInterval, 5_000),
     startPeriodMs: toMilliseconds(check.StartPeriod, 0),
@@ -132,13 +139,22 @@ function unhealthyAgainMs(
   return healthyMs + (passed + retries) * intervalMs
 }
 
-/** False for a command that cannot be simulated. */
-function isFailingCheck({ Test, Timeout }: Readonly<Record<string, unknown>>): boolean {
+/** `null` for a command that succeeds or cannot be simulated. */
+function predictCheckFailure({ Test, Timeout }: Readonly<Record<string, unknown>>): CheckFailure | null {
   const [kind, ...words] = (Test as readonly unknown[]).map(String)
   const outcome = predictCommand(kind === 'CMD-SHELL' ? ['sh', '-c', ...words] : words, false)
-  if (outcome === null) return false
-  return outcome.end === null || outcome.end.code !== 0 || outcome.end.afterMs > toMilliseconds(Timeout, 30_000)
+  if (outcome === null) return null
+  const timeoutMs = toMilliseconds(Timeout, 30_000)
+  if (outcome.end === null || outcome.end.afterMs > timeoutMs)
+    return { exitCode: -1, output: `Health check exceeded timeout (${timeoutMs / SECOND_MS}s)` }
+  const output = outcome.lines.map(({ text }) => `${text.replace(/^2> /, '')}\n`).join('')
+  return outcome.end.code === 0 ? null : { exitCode: outcome.end.code, output }
 }
+
+type CheckFailure = ContainerHealthCheck['failure']
+
+/** For a program that starts too slowly, or stops working. */
+const PROGRAM_FAILURE: CheckFailure = { exitCode: 1, output: 'connection refused\n' }
 
 function toMilliseconds(nanoseconds: unknown, defaultMs: number): number {
   return isInteger(nanoseconds) && nanoseconds > 0 ? Math.max(1, Number(nanoseconds) / MILLISECOND_NS) : defaultMs
@@ -197,17 +213,18 @@ const READABLE_LOG_DRIVERS = ['', 'json-file', 'local', 'journald']
  */
 export function scheduleLog(
   spec: ApiTaskSpec,
-  { firstLines, lastLines, log }: ImageBehaviour,
+  behaviour: ImageBehaviour,
   output: CommandOutput,
   containerId: string,
 ): ContainerLog {
+  const { firstLines, lastLines, log } = behaviour
   const opening = firstLines.map(text => ({ afterMs: 0, text }))
   const commandOutput = insertHostname(output, hostnameOf(spec, containerId))
   return {
     ...(log === null
       ? { firstLines: [...opening, ...commandOutput.lines], loop: commandOutput.loop, jitterMs: 0 }
       : { firstLines: opening, loop: toLogLoop(log), jitterMs: (log.everyMs[1] - log.everyMs[0]) / 2 }),
-    lastLines,
+    lastLines: exceedsMemoryLimit(spec, behaviour) ? [] : lastLines,
     isTty: spec.ContainerSpec?.TTY === true,
     isReadable: isLogReadable(spec),
   }

@@ -49,7 +49,7 @@ export function renderContainer(call: Call, container: Container) {
       Error: '',
       StartedAt: formatOptionalTime(container.startedAt),
       FinishedAt: formatOptionalTime(container.finishedAt),
-      ...(container.health !== 'none' && { Health: { Status: container.health, FailingStreak: 0, Log: [] } }),
+      ...(container.health !== 'none' && { Health: renderHealth(world, container) }),
     },
     Image: imageId(image),
     ResolvConfPath: `${directory}/resolv.conf`,
@@ -93,6 +93,20 @@ export function renderContainer(call: Call, container: Container) {
     NetworkSettings: renderNetworkSettings(call, container),
   }
 }
+
+/** Leaves out: the checks of a container that is not unhealthy. Source: moby/moby daemon/health.go (handleProbeResult) */
+function renderHealth(world: World, { health, healthCheck, plan }: Container) {
+  if (health !== 'unhealthy' || healthCheck === null) return { Status: health, FailingStreak: 0, Log: [] }
+  const { retries, intervalMs, failure } = healthCheck
+  const count = Math.min(retries, MAX_LOGGED_CHECKS)
+  const log = Array.from({ length: count }, (_, index) => {
+    const time = formatTime(world, (plan.unhealthyAt ?? world.now) - (count - 1 - index) * intervalMs)
+    return { Start: time, End: time, ExitCode: failure.exitCode, Output: failure.output }
+  })
+  return { Status: health, FailingStreak: retries, Log: log }
+}
+
+const MAX_LOGGED_CHECKS = 5
 
 /** An item of `/containers/json`. Source: moby/moby container/view.go (transform) */
 export function renderContainerSummary({ world, machine, version }: Call, container: Container, hasSize: boolean) {

@@ -96,7 +96,7 @@ function loopLineTime(container: Container, { fromMs, periodMs, lines }: LogLoop
 
 /** A container writes its last lines only if it exits by itself, and not if it is killed or stopped. */
 function hasLastLines({ plan, finishedAt }: Container): boolean {
-  return finishedAt !== null && plan.exitAt === finishedAt && !plan.isOutOfMemory
+  return finishedAt !== null && plan.exitAt === finishedAt
 }
 
 function readText(text: string, index: number): Pick<LogLine, 'isError' | 'text'> {

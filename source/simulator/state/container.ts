@@ -49,6 +49,8 @@ export type ContainerHealthCheck = {
   readonly retries: number
   /** The command can only fail. The results of any other command follow from the container's scheduled events. */
   readonly alwaysFails: boolean
+  /** The result of each check that fails. */
+  readonly failure: { readonly exitCode: number; readonly output: string }
 }
 
 /** The events scheduled for a running container. `null` if an event never happens. Events in the past have happened. */

@@ -17,4 +17,6 @@ export type AdviceEffect =
   | 'go-back'
   /** Gives a service a build that it may never have run. */
   | 'new-version'
+  /** Restarts the tasks of a service after an exit with 0 too. */
+  | 'repeat'
   | 'other'

@@ -27,17 +27,14 @@ export function isInCrashLoop(entry: ClusterService, slot: Slot, { snapshot }: C
   return failing !== null && findLooping([failing], rules).length > 0
 }
 
-/** The slots that run after failures. Failures that were no loop count only for a moment. */
-export function findRecoveredSlots(
-  entry: ClusterService,
-  historyLimit: number,
-  isBefore: IsBefore,
-): readonly FailingSlot[] {
-  const rules = createRules(entry, historyLimit, isBefore)
-  return findRecentlyFailing(listFailingSlots(entry), rules).filter(
-    ({ slot, failures }) =>
-      slot.isRunning && (failures.length >= rules.minFailures || isBefore(failures[0].stateAt + JUST_FAILED_MS)),
+/** The slots that run after failures. They count for the window of a loop, and a single failure only for a moment. */
+export function findRecoveredSlots(entry: ClusterService, isBefore: IsBefore): readonly FailingSlot[] {
+  const isRecent = ({ stateAt }: Task): boolean => isBefore(stateAt + LOOP_WINDOW_MS)
+  const recovered = listFailingSlots(entry).flatMap(({ slot, failures }) =>
+    slot.isRunning ? (toFailingSlot(slot, failures.filter(isRecent)) ?? []) : [],
   )
+  const [first, second] = recovered.flatMap(({ failures }) => failures)
+  return second !== undefined || (first !== undefined && isBefore(first.stateAt + JUST_FAILED_MS)) ? recovered : []
 }
 
 /** The slots that had a failure a moment ago, whether they run again or not. */

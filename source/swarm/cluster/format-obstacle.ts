@@ -97,5 +97,5 @@ function formatVolumeProblem({ volume, problem }: RefusedVolume): string {
 
 const ACCESS_RULES = { 'one-node': 'one node', 'one-task': 'one task', 'one-writer': 'one writer' } as const
 
-const formatGibibytes = (bytes: number): string =>
+export const formatGibibytes = (bytes: number): string =>
   bytes < 2 ** 30 ? `${Math.round(bytes / 2 ** 20)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`

@@ -93,14 +93,18 @@ export const nodeMeetsConstraints = (node: Node, constraints: readonly Constrain
 export type CheckedNode = { readonly node: ClusterNode; readonly obstacle: PlacementObstacle | null }
 
 /**
- * Finds for each node the first reason why it cannot take the task, in the order in which the scheduler checks. `null`
- * if the reading shows no reason. Without a task, a new task of the service is checked.
+ * Finds for each node the reason why it cannot take the task; `null` if the reading shows none. A constraint comes first,
+ * because no other change would help. Without a task, a new task of the service is checked.
  */
 export function findPlacementObstacles(service: Service, task: Task | null, cluster: Cluster): readonly CheckedNode[] {
-  const { findObstacle } = preparePipeline(readTaskNeeds(service, task, cluster), viewCluster(cluster))
-  return listNodesForTask(task, cluster).map(node => ({ node, obstacle: findObstacle(node) }))
+  const { listObstacles } = preparePipeline(readTaskNeeds(service, task, cluster), viewCluster(cluster))
+  return listNodesForTask(task, cluster).map(node => {
+    const obstacles = listObstacles(node)
+    return { node, obstacle: obstacles.find(({ kind }) => kind === 'constraint') ?? obstacles[0] ?? null }
+  })
 }
 
+/** The first obstacle in the order in which the scheduler checks. */
 export const findPlacementObstacle = (
   entry: ClusterNode,
   service: Service,

@@ -38,14 +38,16 @@ const START_LAYERS =
 
 /**
  * The engine stops an unhealthy container. If the program then exits with 0, the task is Complete and has no error.
- * Only its lifetime shows the cause: a container that never becomes healthy lives until the last retry.
+ * Without its container, only its lifetime shows the cause: a container that never becomes healthy lives until the last retry.
  * The check is the task's own, because a rollback may have changed that of the service.
  * Source: moby/moby daemon/cluster/executor/container/controller.go (Start, Wait)
  */
 export function hasProbablyFailedHealthCheck(task: Task): boolean {
   const { state, createdAt, stateAt, template } = task
   const { healthCheck: check, restartDelayMs } = template
-  if (state !== 'complete' || check === null || task.lostWith !== null) return false
+  if (state !== 'complete' || task.lostWith !== null) return false
+  if (task.containerEnd !== undefined) return task.containerEnd.failedCheck !== null
+  if (check === null) return false
   const shortestMs = shortestHealthCheckMs(check)
   const longestMs = restartDelayMs + USUAL_PULL_MS + longestHealthCheckMs(check)
   return (measureSeenRuntime(task) ?? stateAt - createdAt) >= shortestMs && stateAt - createdAt <= longestMs

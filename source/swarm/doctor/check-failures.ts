@@ -35,7 +35,7 @@ const failureCheckOf = memoizeLast((entry: ClusterService, historyLimit: number)
   memoizeByTime((isBefore): readonly CheckResult[] => {
     const looping = findCrashLoops(entry, historyLimit, isBefore)
     if (looping.length > 0) return reportCrashLoop(entry, looping)
-    return entry.isBelowTarget ? [] : reportRecovery(entry, findRecoveredSlots(entry, historyLimit, isBefore), isBefore)
+    return entry.isBelowTarget ? [] : reportRecovery(entry, findRecoveredSlots(entry, isBefore), isBefore)
   }),
 )
 

@@ -1,5 +1,6 @@
 import { formatMemory } from '../../basics/amounts.ts'
 import { formatDuration } from '../../basics/durations.ts'
+import { EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND } from '../../basics/exit-codes.ts'
 import { isSameData } from '../../basics/objects.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
@@ -16,7 +17,13 @@ import {
   fixWithFlags,
   hasOtherLimit,
   LIMIT_CHANGED,
+  readEngineLog,
+  runOnNode,
 } from './known-error.ts'
+import { LOCKED_OUT } from './locked-out.ts'
+
+export const UNHEALTHY_ERROR = /dockerexec: unhealthy container/
+const KILLED_ERROR = /^task: non-zero exit \(137\)/
 
 /**
  * The ends of a container that ran. For most exit codes, only its log has the cause.
@@ -28,28 +35,45 @@ export const RUN: ErrorStep = {
   errors: [
     {
       // The engine kills an unhealthy container that ignores the stop signal, so this row wins over the code 137.
-      sentence: /dockerexec: unhealthy container/,
-      cause: ({ task }) =>
-        wasStarting(task)
-          ? `It never became healthy in ${formatAllowedTime(task.template.healthCheck)} that its health check allows`
-          : 'Its health check failed, so the engine stopped it',
+      sentence: UNHEALTHY_ERROR,
+      cause: explainFailedCheck,
       fixes: ({ task, node, service }) => [
         inspectHealthCheck(task, node),
         ...(wasStarting(task) ? extendStartPeriod(task, service) : []),
       ],
     },
     {
-      sentence: /^task: non-zero exit \(137\)/,
+      // An unhealthy program that exits with 0 leaves no error. `listFixes` has the fixes, also for a probable case.
+      sentence: /^$/,
+      isRuledOut: ({ task }) => task.state !== 'complete' || task.containerEnd?.failedCheck == null,
+      cause: explainFailedCheck,
+      fixes: () => [],
+    },
+    {
+      sentence: KILLED_ERROR,
+      isRuledOut: ({ task }) => task.containerEnd?.isOutOfMemory !== false,
+      cause: ({ node }) => `A program killed it: the engine of ${node} reports no lack of memory`,
+      fixes: ({ node }) => [readEngineLog(node)],
+    },
+    {
+      sentence: KILLED_ERROR,
       isRuledOut: failure => failure.task.limit.memoryBytes === 0 || ignoresMemoryLimits(failure),
-      cause: ({ task }) => `It probably exceeded its memory limit of ${formatMemory(task.limit.memoryBytes)}`,
+      cause: ({ task: { limit, containerEnd } }) =>
+        containerEnd === undefined
+          ? `It probably exceeded its memory limit of ${formatMemory(limit.memoryBytes)}`
+          : `It ran out of memory, with a limit of ${formatMemory(limit.memoryBytes)}`,
       fixes: failure => [...raiseMemoryLimit(failure), ...confirmOutOfMemory(failure)],
     },
     {
-      sentence: /^task: non-zero exit \(137\)/,
-      cause: ({ task, node }) =>
-        `${task.limit.memoryBytes === 0 ? 'It has no memory limit' : 'Memory cgroups are off'}, so ${node} ran out of memory, or a program killed it`,
-      fixes: confirmOutOfMemory,
+      sentence: KILLED_ERROR,
+      cause: ({ task: { limit, containerEnd }, node }) =>
+        `${limit.memoryBytes === 0 ? 'It has no memory limit' : 'Memory cgroups are off'}, so ${node} ran out of memory${containerEnd === undefined ? ', or a program killed it' : ''}`,
+      fixes: failure =>
+        failure.task.containerEnd === undefined
+          ? confirmOutOfMemory(failure)
+          : [runOnNode('look', failure.node, 'see what takes the memory', 'docker stats --no-stream')],
     },
+    LOCKED_OUT,
     {
       sentence: /^No such container|dockerexec: container destroyed/,
       cause: ({ node }) => `Its container is gone from ${node}: the engine was restarted, or a program removed it`,
@@ -110,22 +134,34 @@ function formatEvictionAdvice(failure: Failure): string {
 }
 
 /** `null` too if the node does not meet the constraints of the service, which explains the rejection by itself. */
-function findOverbookingOf({ task, service, cluster }: Failure): Overbooking | null {
+export function findOverbookingOf({
+  task,
+  service,
+  cluster,
+}: Pick<Failure, 'task' | 'service' | 'cluster'>): Overbooking | null {
   const entry = cluster.nodeById.get(task.nodeId)
   if (entry === undefined || service === null || findAllowedNodes(service, [entry]).length === 0) return null
   const overbooking = findOverbooking(entry, cluster, task.stateAt)
   return overbooking?.endangered.some(other => other.service.id === service.id) ? overbooking : null
 }
 
+function explainFailedCheck({ task }: Failure): string {
+  return wasStarting(task)
+    ? `It never became healthy in ${formatAllowedTime(task.template.healthCheck)} that its health check allows`
+    : 'Its health check failed, so the engine stopped it'
+}
+
 /** Only the engine of the task's node has the results of its health check. */
-export const inspectHealthCheck = (task: Task, node: string): Fix =>
-  task.containerId === ''
-    ? advise('other', 'Correct the health check, or give the program a longer start period')
-    : {
-        effect: 'look',
-        instruction: `On ${node}, see why the health check fails`,
-        command: formatInspect(task, 'json .State.Health'),
-      }
+export function inspectHealthCheck(task: Task, node: string): Fix {
+  if (task.containerEnd?.failedCheck != null) return advise('other', 'Correct the health check or the program')
+  if (task.containerId === '')
+    return advise('other', 'Correct the health check, or give the program a longer start period')
+  return {
+    effect: 'look',
+    instruction: `On ${node}, see why the health check fails`,
+    command: formatInspect(task, 'json .State.Health'),
+  }
+}
 
 /** A task with a health check runs when a check has passed, and a failed task keeps the message of its last state. */
 const wasStarting = ({ message }: Task): boolean => message === 'starting'
@@ -138,7 +174,12 @@ const formatAllowedTime = (check: HealthCheck | null): string =>
 const allowedStartMs = (check: HealthCheck | null): number => (check?.startPeriodMs ?? 0) + shortestHealthCheckMs(check)
 
 /** Triples the time, in whole minutes. That slows no start, because the first check that passes ends the period. */
-export function extendStartPeriod({ template: { healthCheck } }: Task, service: Service | null): readonly Fix[] {
+export function extendStartPeriod(
+  { template: { healthCheck }, containerEnd }: Task,
+  service: Service | null,
+): readonly Fix[] {
+  const checkCode = containerEnd?.failedCheck?.exitCode
+  if (checkCode === EXIT_NOT_FOUND || checkCode === EXIT_NOT_EXECUTABLE) return []
   // An old task keeps its check until the update reaches its slot.
   if (service !== null && !isSameData(service.settings.healthCheck, healthCheck)) return []
   const minutes = Math.ceil((3 * allowedStartMs(healthCheck)) / MINUTE_MS)
@@ -146,7 +187,7 @@ export function extendStartPeriod({ template: { healthCheck } }: Task, service: 
 }
 
 function confirmOutOfMemory({ task, node }: Failure): readonly Fix[] {
-  if (task.containerId === '') return []
+  if (task.containerId === '' || task.containerEnd !== undefined) return []
   return [
     {
       effect: 'look',

@@ -47,7 +47,7 @@ export type Failure = {
   readonly networks: readonly Network[] | null
 }
 
-/** A fix that changes the swarm or restarts an engine must say so, by `flags` or `change`: its guards depend on them. */
+/** A fix that changes the swarm or restarts an engine must say so, by `flags`, `replicas` or `change`: its guards depend on them. */
 export type Fix = {
   readonly effect: AdviceEffect
   readonly instruction: string
@@ -55,6 +55,8 @@ export type Fix = {
   readonly command?: string
   /** For a `docker service update`. It replaces the tasks of the service, unless `change` is `keeps-tasks`. */
   readonly flags?: readonly ShellWord[]
+  /** For a `docker service scale`. */
+  readonly replicas?: number
   readonly change?: 'keeps-tasks' | 'replaces-reference' | 'restarts-engine' | 'prunes-images'
 }
 

@@ -31,6 +31,9 @@ export type NodeProblem =
   | { readonly kind: 'not-tried'; readonly refusedBy: string; readonly problem: NodeProblem }
   | { readonly kind: 'engine'; readonly problem: EngineProblem; readonly commandLine: NodeCommandLine }
 
+/** Whether the configuration has no way to the node. Nothing has failed then. */
+export const lacksAccess = ({ kind }: NodeProblem): boolean => kind === 'no-rule' || kind === 'off'
+
 export type NodeResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: NodeProblem }
@@ -45,7 +48,7 @@ export function explainNodeProblem(name: string, problem: NodeProblem): NodeAdvi
   const advise = (text: string): NodeAdvice => ({ text, command: '' })
   switch (problem.kind) {
     case 'no-rule':
-      return advise(`Can't reach ${name}: add "nodes: ssh://USER@{address}" to the configuration`)
+      return advise(`Access to ${name} is not set up: add "nodes: ssh://USER@{address}" to the configuration`)
     case 'off':
       return advise(`Access to ${name} is off: see "nodes:" in the configuration`)
     case 'bad-name':

@@ -25,6 +25,8 @@ export type Snapshot = {
   readonly clusterId: string
   /** `historyLimit`: the number of tasks that each slot keeps; negative for all. */
   readonly swarm: { readonly version: number; readonly historyLimit: number; readonly isAutolocked: boolean }
+  /** The swarm's own object as `docker info` has it, without the join tokens. */
+  readonly apiCluster: object
   readonly engineVersion: string
   readonly apiVersion: string
   /** The scenario of a simulation. `''` for a real engine. */
@@ -92,6 +94,7 @@ export function* readSnapshotInSteps(
       ),
       isAutolocked: asObject(asObject(cluster.Spec).EncryptionConfig).AutoLockManagers === true,
     },
+    apiCluster: cluster,
     engineVersion: asText(info.ServerVersion) || asText(version.Version),
     apiVersion: asText(version.ApiVersion),
     scenario: readScenarioLabel(info.Labels),

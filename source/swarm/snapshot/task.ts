@@ -3,6 +3,7 @@ import type { Integer } from '../../basics/exact-json.ts'
 import type { ApiTask } from '../api/task.ts'
 import type { GenericResource } from '../rules/generic-resources.ts'
 import { isTerminal, TASK_STATES, type TaskState } from '../rules/task-states.ts'
+import type { ContainerEnd } from './container-end.ts'
 import { type Resources, readGenericResources, readResources } from './node.ts'
 import { asCount, asList, asMessage, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
 import { type Port, readPorts, type ServiceMode } from './service.ts'
@@ -29,6 +30,8 @@ export type Task = {
   readonly lostWith: Loss | null
   /** The user has stopped its container. `state` is `shutdown`, although Swarm reports `complete` or `failed`. */
   readonly isRestarted?: true
+  /** Only the page of a slot reads it from the node, and adds it. */
+  readonly containerEnd?: ContainerEnd
   readonly sighting: Sighting
   readonly template: TaskTemplate
   readonly message: string

@@ -29,11 +29,9 @@ test('without a leader, tasks are last known, and unknown on a machine that is o
     const slots = cluster?.services.flatMap(({ slots }) => slots) ?? []
     return slots.find(({ liveTask }) => cluster?.nodeById.get(liveTask?.nodeId ?? '')?.name === name)?.name ?? ''
   }
-  await program.enter(`:tasks ${slotOn('node3')}`)
-  await program.press('w')
+  await program.enter(`:why ${slotOn('node3')}`)
   assert.match(program.screen(), /now +Unknown: node3 has stopped\. web\.\d was running there at \d\d:\d\d:\d\d/)
-  await program.enter(`:tasks ${slotOn('node4')}`)
-  await program.press('w')
+  await program.enter(`:why ${slotOn('node4')}`)
   assert.match(program.screen(), /now +\w+\.\d was running on node4 at \d\d:\d\d:\d\d\. There is no newer data/)
   assert.match(program.screen(), /\d of \d were running/)
   await program.press('t')

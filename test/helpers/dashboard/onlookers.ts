@@ -3,11 +3,13 @@ import { printVerdict } from '../../../source/cli/commands/status/run-status.ts'
 import { type DescribedChange, describeChange } from '../../../source/cli/commands/watch/alert.ts'
 import { createProblemFinder } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { followProblems, type OpenProblem } from '../../../source/cli/commands/watch/follow-problems.ts'
+import { WHY } from '../../../source/dashboard/screens/slot/why-panel.ts'
 import { createReport } from '../../../source/report/report.ts'
 import { canCommit, findLeader } from '../../../source/simulator/raft.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { recordingOf } from '../builders/timed-recording.ts'
 import { captureOutput } from '../process/capture-output.ts'
+import { listFactLines } from '../rendering/fact-lines.ts'
 import { frameOf } from '../rendering/frame.tsx'
 import type { SimulatedSwarm } from '../simulated-swarm.ts'
 import { App } from './app.ts'
@@ -75,6 +77,14 @@ export class Onlookers {
     const frame = frameOf(this.app.press(...keys).state)
     this.app.state = state
     return frame
+  }
+
+  /** The page that `w` opens, with all fixes unfolded. */
+  why(): string {
+    const { state } = this.app
+    const lines = listFactLines(WHY.rows(this.app.press('w').state))
+    this.app.state = state
+    return lines.join('\n')
   }
 
   /** The text without its line breaks inside paragraphs. */

@@ -1,7 +1,9 @@
 import type { Fact, FactPart } from '../../../source/dashboard/components/facts/fact.ts'
+import { drawRiskRow } from '../../../source/dashboard/components/level.ts'
 import type { Resource } from '../../../source/dashboard/state/observations.ts'
 import { resourceKey } from '../../../source/dashboard/state/resource.ts'
 import type { ResourceRef } from '../../../source/swarm/api/references.ts'
+import { textOfRow } from '../../../source/text/row.ts'
 import { NOW } from '../builders/api.ts'
 
 /** Formats a page as text: `label: text`, `# heading`, and `[75]` for a bar. */
@@ -29,3 +31,12 @@ const formatPart = (part: FactPart): string =>
 export const answered = (ref: ResourceRef, value: unknown): Readonly<Record<string, Resource>> => ({
   [resourceKey(ref)]: { ref, requestId: null, requestedAt: NOW, value, receivedAt: NOW, problem: null },
 })
+
+/** `label: text` for each fact, with all fixes unfolded. A command follows its text, or its warnings in lines of their own. */
+export const listFactLines = (facts: readonly Fact[]): readonly string[] =>
+  facts.flatMap(({ label, parts, warnings = [], command }) => {
+    const text = `${label}: ${parts.map(formatPart).join('')}`
+    if (warnings.length === 0) return command === undefined ? text : `${text}: ${command}`
+    const below = [...warnings.map(warning => textOfRow(drawRiskRow(warning))), ...(command ? [command] : [])]
+    return [text, ...below.map(line => `: ${line}`)]
+  })

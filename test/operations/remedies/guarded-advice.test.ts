@@ -1,10 +1,10 @@
 /* Examples of guarded remedies, as `status` and the dashboard show them. */
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { formatStatus } from '../../../source/cli/commands/status/format-status.ts'
-import { textOfFact } from '../../../source/dashboard/components/facts/fact.ts'
 import { slotFacts } from '../../../source/dashboard/screens/slot/why.ts'
 import { judgeCluster } from '../../../source/operations/remedies/judge-cluster.ts'
 import { listFixes } from '../../../source/operations/remedies/remedies-for-failure.ts'
@@ -24,6 +24,7 @@ import { stateOf } from '../../helpers/builders/state.ts'
 import { applyCommand, changesSwarm } from '../../helpers/operations/apply-command.ts'
 import { withContainer } from '../../helpers/operations/command-plans.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
+import { listFactLines } from '../../helpers/rendering/fact-lines.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { readingWithFailure } from '../../swarm/errors/failed-task.ts'
@@ -38,7 +39,7 @@ function printStatus(reading): string {
 
 function explainSlot(reading, serviceId: string, slot = '1'): string {
   const view = { screen: { kind: 'slot', ref: { kind: 'slot', serviceId, slot } }, focus: 'story' }
-  return slotFacts(stateOf({ reading, view })).map(textOfFact).join('\n')
+  return listFactLines(slotFacts(stateOf({ reading, view }))).join('\n')
 }
 
 describe('an update that a mistyped image has paused', () => {
@@ -263,7 +264,7 @@ test('a pending task that Swarm has dropped starts after the advised force updat
   )
   assert.match(
     step(() => swarm.changeNode('node5', { Availability: 'active' })),
-    /--force db\nProbably never starts by itself/,
+    /--force db\n.*Probably never starts by itself/s,
   )
   const command = adviceFor('pending', readingOf(swarm)).commands.find(changesSwarm)
   assert.match(

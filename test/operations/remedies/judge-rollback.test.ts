@@ -13,6 +13,7 @@ import { applyCommand, changesSwarm } from '../../helpers/operations/apply-comma
 import { serviceOn } from '../../helpers/operations/carry-out.ts'
 import { boundSpec } from '../../helpers/operations/panel-swarm.ts'
 import { readingOf, rehearseOn } from '../../helpers/planning-builders.ts'
+import { listFactLines } from '../../helpers/rendering/fact-lines.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
@@ -81,7 +82,7 @@ function look({ app }, name = 'app') {
   return {
     facts,
     frame,
-    page: facts.map(fact => `${fact.label}: ${textOfFact(fact)}`).join('\n'),
+    page: listFactLines(facts).join('\n'),
     pageCommands: facts.flatMap(({ command = '' }) => (changesSwarm(command) ? command : [])),
     doctor: fixes.map(formatRemedy).join('\n'),
     commands: fixes.map(({ command }) => command).filter(changesSwarm),
@@ -460,7 +461,7 @@ test('the rollback of an update whose pull is stuck has no warning that the node
   swarm.pass(MINUTE_MS)
   for (const machine of Object.values(swarm.simulator.world.machines)) machine.isDnsBroken = true
   const seen = update(new Onlookers(t, swarm), 'app', withImage('shop/app:2')).pass(120, 10)
-  assert.match(look(seen).page, /^cause: node\d can't resolve/m)
+  assert.match(look(seen).page, /^problem: .*node\d can't resolve/m)
   const rollback = { kind: 'roll-back', ...serviceOn(swarm, 'app') }
   const risks = findRisks([rollback], seen.app.state.swarm.reading.cluster, rehearseOn(swarm, [rollback]))
   assert.doesNotMatch(risks.map(({ text }) => text).join('\n'), /rejected/)

@@ -45,7 +45,7 @@ test('a service that Swarm does not restart is not in a crash loop', () => {
       'short',
       'web: 0 of 1 running; web.1 is not restarted: Complete, exit code 0',
       "The service is down. Swarm doesn't restart it: the restart condition is none",
-      'If it should always run, restart it after every exit',
+      'If it should keep running, restart it after every exit',
       'docker service update --restart-condition any web',
     ],
   )

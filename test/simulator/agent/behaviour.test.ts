@@ -152,7 +152,14 @@ function compareTimes(one = '', other = ''): number {
 const EVERY_10_S = { Test: ['CMD', 'true'], Interval: 10e9, Retries: 2 }
 
 test('missing fields of a health check have the defaults of the engine, and NONE disables it', () => {
-  const defaults = { intervalMs: 30_000, startIntervalMs: 5_000, startPeriodMs: 0, retries: 3, alwaysFails: false }
+  const defaults = {
+    intervalMs: 30_000,
+    startIntervalMs: 5_000,
+    startPeriodMs: 0,
+    retries: 3,
+    alwaysFails: false,
+    failure: { exitCode: 1, output: 'connection refused\n' },
+  }
   assert.deepEqual(readHealthCheck({ Test: ['CMD-SHELL', 'curl localhost'] }), defaults)
   assert.deepEqual(readHealthCheck({ ...EVERY_10_S, StartPeriod: 40e9 }), {
     ...defaults,

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
-import { textOfFact } from '../../../source/dashboard/components/facts/fact.ts'
 import { slotFacts } from '../../../source/dashboard/screens/slot/why.ts'
 import { serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
 import { bind, volume } from '../../helpers/builders/mounts.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
+import { listFactLines } from '../../helpers/rendering/fact-lines.ts'
 import { history, readingOf, type Situation } from './slot-history.ts'
 
 const findDataAdvice = (situation: Situation) =>
@@ -56,8 +56,8 @@ describe('a service that runs on another node than its data', () => {
       focus: 'story',
     } as const
     const reading = readingOf({ node5: down, tasks: [left, moved] })
-    const lines = slotFacts(stateOf({ reading, view })).map(fact => `${fact.label}: ${textOfFact(fact)}`)
-    assert.deepEqual(lines.slice(1, 6), [
+    const lines = listFactLines(slotFacts(stateOf({ reading, view })))
+    assert.deepEqual(lines.slice(2, 7), [
       'data: db runs on node4, its volume dbdata stayed on node5',
       'fix: Start node5',
       ': Then limit db to node5; it leaves what it has written on node4',

@@ -150,13 +150,13 @@ test('the limit per node counts the tasks of the service that are meant to run',
   assert.equal(limited(2, first, second({ service: 'db' })), 'fits')
 })
 
-test('the first obstacle in the order of the scheduler is named', () => {
-  const fields = { constraints: ['node.role==manager'], maxReplicasPerNode: 1 }
+test('a constraint is named first, and otherwise the first obstacle in the order of the scheduler', () => {
+  const fields = { maxReplicasPerNode: 1 }
   const tasks = [apiTask({ service: 'web', slot: 1, node: 'w1' })]
   const reservations = { NanoCPUs: 3e9, MemoryBytes: 5 * GIB }
   assert.match(explain(web({ ...fields, reservations }), { tasks }), /^not enough CPU/)
   assert.match(explain(web({ ...fields, reservations: { MemoryBytes: 5 * GIB } }), { tasks }), /^not enough memory/)
-  assert.match(explain(web(fields), { tasks }), /^does not meet/)
+  assert.match(explain(web({ constraints: ['node.role==manager'], reservations }), { tasks }), /^does not meet/)
 })
 
 describe('the nodes that constraints leave', () => {

@@ -227,10 +227,11 @@ describe('slots that do not run', () => {
       ['recovered: web.1 (just-ended)'],
     ],
     [
-      'the last failure is not recent',
-      web([running, failed(6 * MINUTE_MS), failed(7 * MINUTE_MS), failed(8 * MINUTE_MS)]),
-      [],
+      'two failures in 15 minutes are a tip',
+      web([running, failed(6 * MINUTE_MS), failed(14 * MINUTE_MS)]),
+      ['recovered: web.1'],
     ],
+    ['one of two failures is older', web([running, failed(6 * MINUTE_MS), failed(16 * MINUTE_MS)]), []],
     [
       'the failures are hours apart',
       web([running, failed(10 * SECOND_MS), failed(5 * HOUR_MS), failed(9 * HOUR_MS)]),

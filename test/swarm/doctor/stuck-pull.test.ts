@@ -65,12 +65,7 @@ const STUCK = `api.1 is still Preparing on node1: ${CAUSE}`
 
 const listSummaries = ({ notices }: Onlookers) => notices.map(({ alert }) => alert.summary)
 
-/** The text of the panel Why, without its line breaks. */
-const readWhy = (seen: Onlookers): string =>
-  [...seen.screen('w').matchAll(/^┃(.*)┃$/gm)]
-    .map(([, line]) => line)
-    .join(' ')
-    .replaceAll(/ +/g, ' ')
+const readWhy = (seen: Onlookers): string => seen.why().replaceAll('\n', ' ')
 
 for (const [name, begin, kind, alertSeconds] of [
   ['a deploy of one replica', context => deploy(context), 'stuck-task', 35],

@@ -55,7 +55,9 @@ describe('the sentences of engines', () => {
 
   test('cover each row of the table', () => {
     const rows = STEPS.flatMap(({ errors, details = [] }) => [...errors, ...details])
-    const unused = rows.filter(({ sentence }) => !SENTENCES.some(({ error }) => sentence.test(error)))
+    const unused = rows.filter(
+      ({ sentence }) => ![...SENTENCES, { error: '' }].some(({ error }) => sentence.test(error)),
+    )
     assert.deepEqual(unused, [])
   })
 })

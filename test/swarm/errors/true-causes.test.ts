@@ -13,12 +13,7 @@ function watch(context: TestContext, behaviour: Partial<ImageBehaviour>, templat
   return new Onlookers(context, swarm).pass(40, 4)
 }
 
-/** The text of the panel Why, without its line breaks. */
-const readWhy = (seen: Onlookers): string =>
-  [...seen.screen('w').matchAll(/^┃(.*)┃$/gm)]
-    .map(([, line]) => line)
-    .join(' ')
-    .replaceAll(/ +/g, ' ')
+const readWhy = (seen: Onlookers): string => seen.why().replaceAll('\n', ' ')
 
 const RUNC =
   'failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: '
@@ -141,9 +136,9 @@ test('an update that a failure has paused has the cause, then one list of remedi
   const seen = new Onlookers(context, swarm).pass(10, 10)
   swarm.changeService('api', spec => ({ ...spec, TaskTemplate: { ContainerSpec: { Image: 'redis:9' } } }))
   const why = readWhy(seen.pass(40, 4))
-  assert.equal(why.match(/ fix /g)?.length, 1)
+  assert.equal(why.match(/ fix: /g)?.length, 1)
   assert.equal(why.match(/roll back/gi)?.length, 1)
-  assert.match(why, / cause .* fix .*docker service rollback api.*Correct the tag/)
+  assert.match(why, / cause: .* fix: .*docker service rollback api.*Correct the tag/)
 })
 
 test('a start-first update that a failure has paused has a cause, although the old task runs', context => {
@@ -156,5 +151,5 @@ test('a start-first update that a failure has paused has a cause, although the o
 
 test('a pending task has its remedies on the page that names what the nodes lack', context => {
   const why = readWhy(watch(context, {}, { LogDriver: { Name: 'loki' } }))
-  assert.match(why, /lacks the log plugin loki.* fix .*--log-driver json-file api/)
+  assert.match(why, /lacks the log plugin loki.* fix: .*--log-driver json-file api/)
 })

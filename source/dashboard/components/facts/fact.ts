@@ -1,3 +1,4 @@
+import type { Consequence } from '../../../operations/consequences/consequence.ts'
 import type { RemedyAction } from '../../../operations/remedies/remedy.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
@@ -21,8 +22,12 @@ export type Fact = {
   readonly isImage?: true
   /** On a page that wraps its facts, the text is cut after this number of rows. */
   readonly maxRows?: number
-  /** This line and the following ones may give their rows to the log of a failed task. */
-  readonly isSecondary?: true
+  /** The warnings of a remedy. Its command is never shown or copied without them. */
+  readonly warnings?: readonly Consequence[]
+  /** On a page that does not wrap, the line shows one of the `warnings` of a command below it. */
+  readonly warning?: Consequence
+  /** On a page that wraps its facts, one row with this text replaces the fact while another one is selected. */
+  readonly folded?: string
   /** On a page that wraps its facts, the line is an item of a list. */
   readonly hasBullet?: true
   /** The remedy that Enter starts. */

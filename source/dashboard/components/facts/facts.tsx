@@ -7,6 +7,7 @@ import { PLAIN, QUIET } from '../../../text/theme/theme.ts'
 import type { Typesetter } from '../../../text/typesetter.ts'
 import { BORDER_COLUMNS } from '../area.ts'
 import { useTypesetter, useWidth } from '../contexts.ts'
+import { drawRisk } from '../level.ts'
 import { List, type ListProps, ListRow, useListWidth } from '../table/list.tsx'
 import { listWidth } from '../table/list-size.ts'
 import { type Fact, listSections, partsRow, textOfFact } from './fact.ts'
@@ -18,18 +19,21 @@ type FactsProps = ListProps<Fact> & {
 
 /**
  * A label and a text in each line. A command that does not fit is reduced to its start: a larger part would be another
- * command.
+ * command. So is a command whose warnings, in the lines above it, are out of sight.
  */
 export function Facts({ hasNodeNames = false, ...list }: FactsProps): ReactNode {
   const { measure, fitDomain, keepTag, glyphs } = useTypesetter()
   const width = useListWidth()
   const rowOf = useFactRows(list.rows, useWidth() + BORDER_COLUMNS)
+  const visible = list.rows.slice(list.window?.first, list.window?.end)
+  const lacksWarning = ({ warnings = [] }: Fact): boolean =>
+    warnings.some(one => !visible.some(({ warning }) => warning === one))
   function fitFact(fact: Fact): Row {
     const whole = rowOf(fact)
     const last = whole.at(-1)
     if (fact.isImage && last)
       return whole.with(-1, span(keepTag(last.text, width - measure(whole.slice(0, -1))), last.look))
-    const isCommandCut = fact.command !== undefined && measure(whole) > width
+    const isCommandCut = fact.command !== undefined && (measure(whole) > width || lacksWarning(fact))
     const row = isCommandCut ? whole.with(-1, span(commandStart(fact.command, glyphs.cut))) : whole
     return hasNodeNames ? fitDomain(row, width) : row
   }
@@ -45,11 +49,11 @@ export function useIsCut(facts: readonly Fact[]): (fact: Fact) => boolean {
 }
 
 /** A fact in full, for the footer of a panel. */
-export function describeWholeFact({ parts, command }: Fact): readonly Passage[] {
+export function describeWholeFact({ parts, command, warnings = [] }: Fact): readonly Passage[] {
   const text = textOfFact({ parts })
   return [
     ...(text === '' ? [] : [{ text, maxRows: MAX_WHOLE_ROWS }]),
-    ...(command === undefined ? [] : [{ command, look: PLAIN }]),
+    ...(command === undefined ? [] : [...warnings.map(warning => drawRisk(warning)), { command, look: PLAIN }]),
   ]
 }
 

@@ -1,31 +1,55 @@
 import { textWidth } from '../../../basics/cells.ts'
+import { isRed } from '../../../operations/consequences/consequence.ts'
 import { type Row, span } from '../../../text/row.ts'
-import { KEY, QUIET } from '../../../text/theme/theme.ts'
+import { DANGER, KEY, QUIET } from '../../../text/theme/theme.ts'
 import type { Typesetter } from '../../../text/typesetter.ts'
+import { drawRiskRow, levelSign } from '../level.ts'
 import { listWidth } from '../table/list-size.ts'
 import { type Fact, partsRow } from './fact.ts'
 
-/** The rows of each fact in a panel of this width. `canAct`: the bullet of a fact with an action stands out. */
+type WrapOptions = {
+  /** This fact is not folded. */
+  readonly selectedId?: string | null
+  /** The bullet of a fact with an action stands out. */
+  readonly canAct?: boolean
+}
+
+/** The rows of each fact in a panel of this width. Warnings stand above their command, which a low panel cuts first. */
 export function wrapFacts(
   facts: readonly Fact[],
   panelWidth: number,
   { layOut, fit, truncate, wrap, glyphs }: Typesetter,
-  canAct = false,
+  { selectedId = null, canAct = false }: WrapOptions = {},
 ): readonly (readonly Row[])[] {
   const labelWidth = Math.max(0, ...facts.map(({ label }) => textWidth(label))) + LABEL_GAP
   const width = Math.max(1, listWidth({ width: panelWidth }) - labelWidth)
-  return facts.map(({ label, parts, command, maxRows, isHeading, hasBullet, action }) => {
+
+  function wrapValue({ id, parts, command, warnings = [], maxRows, hasBullet, folded, action }: Fact) {
     const text = partsRow(parts, glyphs)
-    if (isHeading) return wrap(text, labelWidth + width)
     const bullet = canAct && action ? { sign: `${glyphs.folded} `, signLook: KEY } : { sign: '· ', signLook: QUIET }
+    if (folded !== undefined && id !== selectedId) {
+      const signs = [
+        span(hasBullet ? bullet.sign : '', bullet.signLook),
+        span(warnings.some(isRed) ? `${levelSign(DANGER)} ` : '', DANGER),
+      ]
+      return [truncate([...signs, span(folded)], width)]
+    }
+    // Wrapping would drop the indentation of a single row.
+    if (maxRows !== undefined) return maxRows === 1 ? [truncate(text, width)] : wrap(text, width, { maxRows })
     const passages = [
       ...(parts.length === 0 ? [] : [{ text, ...(hasBullet && bullet) }]),
+      ...warnings.map(warning => ({ text: drawRiskRow(warning) })),
       ...(command === undefined ? [] : [{ command }]),
     ]
-    // Wrapping would drop the indentation of a single row.
-    const cut = (count: number) => (count === 1 ? [truncate(text, width)] : wrap(text, width, { maxRows: count }))
-    const rows = maxRows === undefined ? layOut(passages, width) : cut(maxRows)
-    return rows.map((row, index) => [...fit([span(index === 0 ? label : '', QUIET)], labelWidth), ...row])
+    return layOut(passages, width)
+  }
+
+  return facts.map(fact => {
+    if (fact.isHeading) return wrap(partsRow(fact.parts, glyphs), labelWidth + width)
+    return wrapValue(fact).map((row, index) => [
+      ...fit([span(index === 0 ? fact.label : '', QUIET)], labelWidth),
+      ...row,
+    ])
   })
 }
 

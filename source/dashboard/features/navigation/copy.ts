@@ -1,5 +1,6 @@
 import { MASKED_VALUE } from '../../../basics/shell-command.ts'
 import { formatCount } from '../../../basics/text.ts'
+import type { Consequence } from '../../../operations/consequences/consequence.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
 import { documentText } from '../../screens/inspect/document-text.ts'
 import { findInspectedDocument, isRevealed } from '../../screens/inspect/inspected-document.ts'
@@ -25,6 +26,8 @@ type Copied = {
   readonly name?: string
   /** The label repeats the text. */
   readonly isLine?: true
+  /** The text is a fix with these warnings. */
+  readonly warnings?: readonly Consequence[]
 }
 
 /**
@@ -52,7 +55,10 @@ export function copySelected(state: State): Step {
   const isMasked = copied.text.includes(MASK) || copied.text.includes(MASKED_VALUE)
   const remembered = withNavigation(state, { copiedName: copied.name ?? null })
   const masks = isMasked ? `; masked values stay masked${formatRevealHint(state, focus)}` : ''
-  return copyText(remembered, copied.text, ` ${label}${masks}`)
+  const warnings = (copied.warnings ?? []).map(({ text }) => text).join('. ')
+  return warnings === ''
+    ? copyText(remembered, copied.text, ` ${label}${masks}`)
+    : copyText(remembered, copied.text, ` the fix${masks}. ${warnings}`, 'warning')
 }
 
 /** `ending`: the rest of the notice, after "Copied". */
@@ -88,7 +94,8 @@ function findTextToCopy(state: State, name: string): Copied | null {
   const panel = findPanel(name)
   const row = findSelectedRow(state, panel)
   if (panel.copies === undefined) return copyNames(state, panel)
-  return row === null ? null : copyLine(toOneLine(panel.copies(row, state)))
+  if (row === null) return null
+  return { ...copyLine(toOneLine(panel.copies(row, state))), warnings: panel.warningsOf?.(row) ?? [] }
 }
 
 function copyLogLines(state: State): Copied | null {

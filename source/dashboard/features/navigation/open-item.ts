@@ -1,11 +1,8 @@
 import { DOCTOR } from '../../screens/doctor/doctor.tsx'
 import { findSelectedRow } from '../../screens/panels/rows.ts'
-import { NO_LEADER_ID } from '../../screens/problems/problem-list.ts'
 import { problemsOf } from '../../screens/problems/problems.ts'
 import { findPanel, selectedId, selectedRow } from '../../screens/registry.ts'
-import { notify, withSwarm, withView } from '../../state/change-state.ts'
-import { isElectionOverdue, isQuorumLost } from '../../state/lost-quorum.ts'
-import { explainMissingMajority, isMajorityMissing, OVERDUE_ELECTION_ADVICE } from '../../state/manager-states.ts'
+import { notify, withView } from '../../state/change-state.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { openInDoctor, openWhy } from './open-why.ts'
@@ -31,24 +28,14 @@ export function findTarget(state: State, name: string): ScreenRef | null {
   return row === null ? null : (panel.opens?.(row, state) ?? null)
 }
 
-/** A service has the explanation of `w`. The doctor explains all other problems, and the recovery a lost quorum. */
+/** A service has the explanation of `w`. The doctor explains the problems of all other objects. */
 function explainSelectedProblem(state: State): State {
   const problem = selectedRow(state, 'problems')
   if (problem === null) return state
-  if (problem.id === NO_LEADER_ID) {
-    if (!isQuorumLost(state)) return notify(state, 'info', explainWaitForLeader(state))
-    return withSwarm(state, { recovery: { ...state.swarm.recovery, isCardClosed: false, isCardRequested: true } })
-  }
   const explained = problem.kind === 'service' ? openWhy(state) : state
   if (hasOtherScreen(state, explained)) return explained
   const broken = problemsOf(state).get(problem.id)
   return broken === undefined ? push(state, screenOf({ kind: 'service', id: problem.id })) : openInDoctor(state, broken)
-}
-
-function explainWaitForLeader(state: State): string {
-  if (isMajorityMissing(state)) return explainMissingMajority(state)
-  if (isElectionOverdue(state)) return OVERDUE_ELECTION_ADVICE
-  return 'The managers are electing a leader, which takes up to 90 s. Changes must wait.'
 }
 
 /** Lists the subjects of the selected finding below it, or hides them again. */

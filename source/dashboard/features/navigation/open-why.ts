@@ -6,6 +6,7 @@ import { explainDockerCounts } from '../../../swarm/cluster/docker-format.ts'
 import { findReplacementBlocker } from '../../../swarm/cluster/down-reason.ts'
 import { findMissingData } from '../../../swarm/cluster/local-data.ts'
 import { hasNoNode } from '../../../swarm/cluster/placement.ts'
+import { countsAsFailure } from '../../../swarm/cluster/service-kind.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
@@ -24,10 +25,12 @@ import { selectedId, selectedRow } from '../../screens/registry.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findWaysToFinish } from '../../screens/service/finish-update.ts'
 import { findShownNodeId, findShownService, findShownSubject } from '../../screens/shown-service.ts'
+import { MAX_FAILURE_AGE_MS } from '../../screens/slot/explained-error.ts'
 import { findExplainedTask } from '../../screens/tasks/task-rows.ts'
 import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { NamedRef } from '../../state/action.ts'
 import { notify, withView } from '../../state/change-state.ts'
+import { swarmNow } from '../../state/clock.ts'
 import { NO_FILTER } from '../../state/filter.ts'
 import { currentView, type ScreenRef, screenOf, serviceIdOfScreen } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -36,16 +39,20 @@ import { hasOtherScreen, push, selectProblemObject } from './views.ts'
 
 /**
  * Like `openWhy`. If that finds nothing on the overview or in the list of services, explains the selected or the worst
- * problem: a service by its slot, and all others in the doctor.
+ * problem: a service by its slot, and all others in the doctor. Without a problem, explains the last failure.
  */
 export function openWhyOrWorst(state: State): State {
   const { screen, focus } = currentView(state)
   const own = openWhy(state)
-  if ((screen.kind !== 'overview' && screen.kind !== 'services') || hasOtherScreen(state, own)) return own
+  if (hasOtherScreen(state, own) || screen.kind === 'slot') return own
   const problems = problemsOf(state)
   const selected = problems.get(selectedId(state, focus) ?? '')
   const [problem] = selected === undefined ? problems.values() : [selected]
-  if (problem === undefined) return own
+  if (problem === undefined || (screen.kind !== 'overview' && screen.kind !== 'services')) {
+    const shown = findSelectedNodeId(state) === null ? findShownService(state) : null
+    const failed = shown && findLastFailedSlot(shown)
+    return failed ? openSlot(state, failed.serviceId, failed.key) : own
+  }
   const service = state.swarm.reading?.cluster.serviceById.get(problem.id)
   const ofSlot = service === undefined ? state : openWorstSlot(state, [service], '')
   const opened = hasOtherScreen(state, ofSlot) ? ofSlot : openInDoctor(state, problem)
@@ -197,13 +204,28 @@ function openWorstSlot(
     const failed = findSlotThatStoppedUpdate(entry)
     if (failed !== undefined) return openSlot(state, entry.service.id, failed.key)
   }
+  const [only, ...others] = services
+  const failed = only !== undefined && others.length === 0 ? findLastFailedSlot(only) : undefined
+  if (failed !== undefined && swarmNow(state) - failed.at < MAX_FAILURE_AGE_MS)
+    return openSlot(state, failed.serviceId, failed.key)
   const down = formatDownServices(state, services)
   if (down !== null) return notify(state, 'info', down)
-  const [only, ...others] = services
   if (only === undefined || others.length > 0) return notify(state, 'info', healthyText)
   const idle = only.kind === 'job' ? undefined : only.slots.find(({ idleReason }) => idleReason !== null)
   return idle === undefined ? notify(state, 'info', healthyText) : openSlot(state, only.service.id, idle.key)
 }
+
+type FailedSlot = { readonly serviceId: string; readonly key: string; readonly at: number }
+
+/** Cached, because the key bar asks in each frame. */
+const findLastFailedSlot = memoize(({ service, kind, slots }: ClusterService): FailedSlot | undefined =>
+  slots
+    .flatMap(({ key, tasks }) =>
+      tasks.flatMap(task => (countsAsFailure(task, kind) ? { serviceId: service.id, key, at: task.stateAt } : [])),
+    )
+    .toSorted((one, other) => other.at - one.at)
+    .at(0),
+)
 
 const ANY_SLOT = (): boolean => true
 
@@ -288,6 +310,11 @@ export const openWhyOf = (state: State, named: NamedRef): State =>
 function slotScreen(state: State, { id, slot }: NamedRef): ScreenRef {
   if (slot !== undefined) return screenOf(slot)
   const service = state.swarm.reading?.cluster.serviceById.get(id)
-  const worst = service && (findSlotToExplain(service, state) ?? findSlotThatStoppedUpdate(service) ?? service.slots[0])
+  const worst =
+    service &&
+    (findSlotToExplain(service, state) ??
+      findSlotThatStoppedUpdate(service) ??
+      findLastFailedSlot(service) ??
+      service.slots[0])
   return screenOf(worst === undefined ? { kind: 'service', id } : { kind: 'slot', serviceId: id, slot: worst.key })
 }

@@ -10,6 +10,7 @@ import {
   needsManualRetry,
 } from '../../../swarm/nodes/node-problem.ts'
 import { listNeededImages } from '../../../swarm/nodes/unused-images.ts'
+import { listUnreadTasks } from '../../screens/slot/failed-container.ts'
 import { listAllNodes } from '../../screens/usage/usage-table.ts'
 import { withPolling, withSwarm } from '../../state/change-state.ts'
 import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
@@ -29,10 +30,17 @@ import {
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 
-const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = { usage: 10_000, health: 2 * MINUTE_MS, inventory: 15_000 }
+const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = {
+  usage: 10_000,
+  health: 2 * MINUTE_MS,
+  inventory: 15_000,
+  container: 2_000,
+}
 /** For the trends, while no screen shows the use of a node. */
 const SLOW_USAGE_INTERVAL_MS = 30_000
+const MIN_RETRY_MS = 10_000
 const MAX_LIMITED_REQUESTS = 4
+const MAX_KEPT_ENDS = 50
 
 /** Sends the requests that are due for these needs, and for the trends. Nothing is sent to other nodes. */
 export function readNodesIfDue(before: State, needs: NodeNeeds): Step {
@@ -107,6 +115,10 @@ function createEffect(
 ): Effect {
   const request = { requestId, target: createNodeTarget(state, entry) }
   if (topic === 'health') return { kind: 'read-health', ...request, neededImages: listNeededImages(cluster.snapshot) }
+  if (topic === 'container') {
+    const tasks = listUnreadTasks(state).filter(({ nodeId }) => nodeId === entry.node.id)
+    return { kind: 'read-containers', ...request, tasks: tasks.map(({ id, containerId }) => ({ id, containerId })) }
+  }
   if (topic === 'inventory') return { kind: 'read-inventory', ...request, containers: listServiceContainers(entry) }
   return { kind: 'read-usage', ...request, tasks: listTaskContainers(entry), capacity: entry.node.capacity }
 }
@@ -128,7 +140,11 @@ export function onNodeAnswered(state: State, requestId: number, nodeId: string, 
 }
 
 function storeAnswer(state: State, answer: NodeAnswer): State {
-  const { nodeReports, inventory } = state.swarm
+  const { nodeReports, inventory, containerEnds } = state.swarm
+  if (answer.containerEnds !== undefined)
+    return withSwarm(state, {
+      containerEnds: new Map([...containerEnds, ...answer.containerEnds].slice(-MAX_KEPT_ENDS)),
+    })
   if (answer.inventory === undefined)
     return withSwarm(state, { nodeReports: addNodeReport(nodeReports, state.now, answer) })
   const nodes = new Map(inventory.nodes).set(answer.nodeId, { ...answer.inventory, at: state.now })
@@ -151,16 +167,15 @@ function storeProblem(state: State, nodeId: string, topic: NodeTopic, problem: N
     problem,
     failureCount,
   })
-  if (needsManualRetry(problem)) {
-    const attempt = fail(Number.POSITIVE_INFINITY, 0)
-    return withRequests(state, nodeId, { ...requests, usage: attempt, health: attempt, inventory: attempt })
-  }
+  const failAll = (attempt: NodeAttempt): State =>
+    withRequests(state, nodeId, { ...requests, ...Object.fromEntries(NODE_TOPICS.map(other => [other, attempt])) })
+  if (needsManualRetry(problem)) return failAll(fail(Number.POSITIVE_INFINITY, 0))
   const failureCount = requests[topic]?.failureCount ?? 0
   const paused = fail(LOGIN_PAUSES_MS[failureCount] ?? LONGEST_LOGIN_PAUSE_MS, failureCount + 1)
-  if (problem.kind === 'other-node' || isSshFailure(problem))
-    return withRequests(state, nodeId, { ...requests, usage: paused, health: paused, inventory: paused })
+  if (problem.kind === 'other-node' || isSshFailure(problem)) return failAll(paused)
   const isEndless = problem.kind === 'engine' && problem.problem.kind === 'over-limit'
-  return withRequests(state, nodeId, { ...requests, [topic]: isEndless ? paused : fail(INTERVALS_MS[topic], 0) })
+  const retry = fail(Math.max(INTERVALS_MS[topic], MIN_RETRY_MS), 0)
+  return withRequests(state, nodeId, { ...requests, [topic]: isEndless ? paused : retry })
 }
 
 /** Reads the needed nodes at once, even those that have failed, when the user asks for it. */

@@ -33,6 +33,9 @@ export function explainRecovery(
   return [...recovery.left.map(({ name }) => toWarning(`${name} has left the swarm.`)), ...numberSteps(steps, detail)]
 }
 
+export const listHarmlessSteps = (state: State, recovery: QuorumRecovery): readonly Passage[] =>
+  numberSteps([...explainCheck(recovery, [], 'brief'), explainReturn(state, recovery, 'brief')], 'brief')
+
 /**
  * The steps that do no harm during an election, before the first reading. The only manager has none: a restart would
  * interrupt its start.
@@ -40,8 +43,7 @@ export function explainRecovery(
 export function explainHarmlessRecovery(state: State): readonly Passage[] {
   const { link } = state.swarm.polling
   const recovery = suggestWithoutReading(state, link.kind === 'no-leader' ? (link.problem?.managers ?? []) : [])
-  if (recovery.missing.length === 0) return []
-  return numberSteps([...explainCheck(recovery, [], 'brief'), explainReturn(state, recovery, 'brief')], 'brief')
+  return recovery.missing.length === 0 ? [] : listHarmlessSteps(state, recovery)
 }
 
 /** The second page of the card: what a forced new cluster does, and the steps after it. */

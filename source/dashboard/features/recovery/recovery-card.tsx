@@ -1,9 +1,10 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { formatShortDuration } from '../../../basics/durations.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import { lacksAddress } from '../../../swarm/cluster/recovery.ts'
 import { span } from '../../../text/row.ts'
-import { GOOD, KEY, PLAIN, STRONG } from '../../../text/theme/theme.ts'
+import { GOOD, KEY, PLAIN, QUIET, STRONG } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
 import { cardTextWidth, KEY_ROWS } from '../../components/card-size.ts'
@@ -11,8 +12,14 @@ import { useDashboardState, useGlyphs } from '../../components/contexts.ts'
 import { CardKeys, type KeyHint } from '../../components/key-hints.tsx'
 import { Line } from '../../components/line.tsx'
 import { Paragraph, Passages, useCountRows } from '../../components/passages.tsx'
-import { measureLeaderlessMs } from '../../state/lost-quorum.ts'
-import { explainAfterNewCluster, explainRecovery, RECOVERY_DETAILS, type RecoveryDetail } from './explain-recovery.ts'
+import { MAX_ELECTION_MS, measureLeaderlessMs } from '../../state/lost-quorum.ts'
+import {
+  explainAfterNewCluster,
+  explainRecovery,
+  listHarmlessSteps,
+  RECOVERY_DETAILS,
+  type RecoveryDetail,
+} from './explain-recovery.ts'
 import { offersNewCluster, type RecoveryCardContent, type RecoveryChoice, selectedCardLine } from './recovery.ts'
 
 type Props<Kind = RecoveryCardContent['kind']> = {
@@ -22,10 +29,27 @@ type Props<Kind = RecoveryCardContent['kind']> = {
 
 /** The way back from a lost quorum, or the steps that remain after a new cluster was forced. */
 export function RecoveryCard({ body, content }: Props): ReactNode {
+  if (content.kind === 'election') return <Election body={body} content={content} />
   return content.kind === 'lost' ? (
     <LostQuorum body={body} content={content} />
   ) : (
     <RemainingSteps body={body} content={content} />
+  )
+}
+
+function Election({ body, content }: Props<'election'>): ReactNode {
+  const state = useDashboardState()
+  const passages = [
+    ...listHarmlessSteps(state, content.recovery),
+    { text: `An election can take ${MAX_ELECTION_MS / SECOND_MS} s. The last resort appears only then.`, look: QUIET },
+  ]
+  const isLeaderless = state.swarm.polling.link.kind === 'no-leader'
+  const title = isLeaderless ? `No leader for ${formatShortDuration(measureLeaderlessMs(state))}` : 'No majority'
+  return (
+    <Card body={body} title={title}>
+      <Passages passages={passages} maxRows={body.height - BORDER_ROWS} />
+      <CardKeys hints={[['Esc', 'close']]} />
+    </Card>
   )
 }
 

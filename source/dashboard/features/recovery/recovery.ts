@@ -24,6 +24,7 @@ import {
   listAddressesForRecovery,
   listLockedManagers,
   type ManagerMachine,
+  mayHaveLostQuorum,
 } from '../../state/lost-quorum.ts'
 import {
   explainMissingMajority,
@@ -40,8 +41,12 @@ import { copyText } from '../navigation/copy.ts'
 import { goTo, push } from '../navigation/views.ts'
 import { requestChange } from '../operations/ask-question.ts'
 
-/** `lost`: how to restore the quorum. `remaining`: the steps that are left after a new cluster was forced. */
+/**
+ * `election`: the steps that do no harm while the quorum may return by itself. `lost`: how to restore it. `remaining`: the
+ * steps that are left after a new cluster was forced.
+ */
 export type RecoveryCardContent =
+  | { readonly kind: 'election'; readonly recovery: QuorumRecovery }
   | { readonly kind: 'lost'; readonly recovery: QuorumRecovery; readonly choices: readonly RecoveryChoice[] }
   | { readonly kind: 'remaining'; readonly survivor: string; readonly steps: readonly RecoveryStep[] }
 
@@ -64,15 +69,13 @@ export function findRecoveryCard(state: State): RecoveryCardContent | null {
     isSurvivorStopped(state) ||
     (recoveryState.forcingOn !== null && polling.link.kind !== 'live')
   ) {
-    const { present, absent } = findManagerMachines(state)
-    const upIds = present.length + absent.length === 0 ? null : present.map(({ nodeId }) => nodeId)
-    const recovery = suggestRecovery(reading.cluster, {
-      survivorId: findSurvivor(state),
-      upIds,
-      leftIds: listLeftManagers(state),
-      lockedNames: listLockedManagers(state),
-    })
+    const recovery = suggestFromReading(state, reading.cluster)
     return { kind: 'lost', recovery, choices: listChoices(state, recovery) }
+  }
+  if (recoveryState.isCardRequested && mayHaveLostQuorum(state)) {
+    const recovery = suggestFromReading(state, reading.cluster)
+    // A restart of the only manager would interrupt its start.
+    if (recovery.missing.length > 0) return { kind: 'election', recovery }
   }
   const { forcedCluster } = recoveryState
   if (forcedCluster === null || polling.link.kind !== 'live') return null
@@ -81,6 +84,16 @@ export function findRecoveryCard(state: State): RecoveryCardContent | null {
     survivor: forcedCluster.survivor.name,
     steps: listRecoverySteps(forcedCluster, reading.cluster),
   }
+}
+
+function suggestFromReading(state: State, cluster: Cluster): QuorumRecovery {
+  const { present, absent } = findManagerMachines(state)
+  return suggestRecovery(cluster, {
+    survivorId: findSurvivor(state),
+    upIds: present.length + absent.length === 0 ? null : present.map(({ nodeId }) => nodeId),
+    leftIds: listLeftManagers(state),
+    lockedNames: listLockedManagers(state),
+  })
 }
 
 /** Whether the manager without a quorum has stopped answering as one: it reports no swarm, or waits for its key. */
@@ -148,10 +161,10 @@ export function selectedCardLine(state: State, card: RecoveryCardContent): strin
   return selectedLine !== null && ids.includes(selectedLine) ? selectedLine : (ids[0] ?? null)
 }
 
-const selectableLines = (card: RecoveryCardContent): readonly string[] =>
-  card.kind === 'lost'
-    ? card.choices.map(({ id }) => id)
-    : card.steps.filter(({ isDone }) => !isDone).map(({ id }) => id)
+function selectableLines(card: RecoveryCardContent): readonly string[] {
+  if (card.kind === 'remaining') return card.steps.filter(({ isDone }) => !isDone).map(({ id }) => id)
+  return card.kind === 'lost' ? card.choices.map(({ id }) => id) : []
+}
 
 /** With autolock, Docker refuses a forced new cluster. */
 export const offersNewCluster = (card: RecoveryCardContent): boolean =>
@@ -159,6 +172,8 @@ export const offersNewCluster = (card: RecoveryCardContent): boolean =>
 
 /** Handles a key while the card is on the screen; `null` if the key belongs to the screen below. */
 export function pressRecoveryKey(state: State, card: RecoveryCardContent, key: string): Step | null {
+  // The card opens by itself again when an election has failed.
+  if (card.kind === 'election') return key === 'esc' ? stay(withRecovery(state, { isCardRequested: false })) : null
   if (key === 'esc') return stay(withRecovery(state, { isCardClosed: true, hasDetails: false }))
   if (key === 'c') return card.kind === 'lost' ? copyCommand(state, card.recovery) : null
   const { hasDetails } = state.swarm.recovery
@@ -180,7 +195,7 @@ export function pressRecoveryKey(state: State, card: RecoveryCardContent, key: s
   }
 }
 
-function runSelectedLine(state: State, card: RecoveryCardContent): Step {
+function runSelectedLine(state: State, card: Exclude<RecoveryCardContent, { readonly kind: 'election' }>): Step {
   const line = selectedCardLine(state, card)
   if (card.kind === 'remaining') return stay(openStep(state, card.steps.find(({ id }) => id === line) ?? null))
   const { forcingOn } = state.swarm.recovery
@@ -227,13 +242,13 @@ export const RECOVERY_COMMAND: PromptCommand = {
   name: 'recovery',
   aliases: ['quorum'],
   description: 'how to recover a lost quorum',
-  run: state => stay(reopenRecoveryCard(state)),
+  run: state => stay(requestRecoveryCard(state)),
 }
 
-/** Opens the closed card again, or explains why there is none. */
-function reopenRecoveryCard(state: State): State {
-  if (findRecoveryCard(state) !== null) return withRecovery(state, { isCardClosed: false, isCardRequested: true })
-  return notifyNoEffect(state, explainNoCard(state))
+/** Opens the card, or explains why there is none. */
+export function requestRecoveryCard(state: State): State {
+  const requested = withRecovery(state, { isCardClosed: false, isCardRequested: true })
+  return findRecoveryCard(requested) === null ? notifyNoEffect(state, explainNoCard(state)) : requested
 }
 
 function explainNoCard(state: State): string {
@@ -246,7 +261,9 @@ function explainNoCard(state: State): string {
   if (link.kind === 'no-leader') {
     if (link.phase === 'no-quorum')
       return 'The quorum is lost. Start, reconnect or unlock more than half of the managers.'
-    return isElectionOverdue(state) ? OVERDUE_ELECTION_ADVICE : 'Nothing to recover: the managers are electing a leader'
+    return isElectionOverdue(state)
+      ? OVERDUE_ELECTION_ADVICE
+      : 'The managers are electing a leader, which takes up to 90 s. Changes must wait.'
   }
   return reading === null || link.kind === 'failed'
     ? "Can't check the quorum: no data from the swarm"
@@ -269,6 +286,8 @@ export function updateRecovery(state: State, before: State, after: Cluster): Sta
     return withRecovery(logged, { forcedCluster: found, selectedLine: null, isCardClosed: false })
   }
   const { forcedCluster, isCardClosed, isCardRequested, hasDetails } = state.swarm.recovery
+  // A leader without a majority still sends readings.
+  if (forcedCluster === null && isCardRequested && !after.quorum.hasQuorum) return state
   if (forcedCluster === null)
     return isCardClosed || isCardRequested || hasDetails
       ? withRecovery(state, { isCardClosed: false, isCardRequested: false, hasDetails: false })

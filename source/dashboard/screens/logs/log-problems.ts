@@ -1,6 +1,7 @@
 import { formatNames } from '../../../basics/name-lists.ts'
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { logDriverRemedy } from '../../../operations/remedies/remedies-for-service.ts'
+import { listWarnings } from '../../../operations/remedies/remedy.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { discardsLog, explainLogDriver } from '../../../swarm/cluster/log-driver.ts'
 import { explainEngineProblem, removeRpcPrefix } from '../../../swarm/connection/engine-problem.ts'
@@ -9,10 +10,10 @@ import { maskMessage } from '../../../swarm/masking/mask-message.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { Passage } from '../../../text/passage.ts'
+import { drawRiskRow } from '../../components/level.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { FollowedLogStream, OpenLog } from '../../state/log.ts'
 import type { State } from '../../state/state.ts'
-import { drawWarnings } from '../problems/advice-facts.ts'
 import { formatLogSource, listLogSources, tasksOfLog } from './log-sources.ts'
 
 /** Why lines are missing, one sentence for each reason, worst first. The rest of the log continues. */
@@ -82,7 +83,7 @@ export function explainEmptyLog(state: State, log: OpenLog): readonly Passage[] 
         ? [{ text: remedy.instruction }]
         : [
             { text: `${remedy.instruction}:` },
-            ...drawWarnings(remedy).map(text => ({ text })),
+            ...listWarnings(remedy).map(warning => ({ text: drawRiskRow(warning) })),
             { command: remedy.command },
           ],
     )

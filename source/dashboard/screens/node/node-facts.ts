@@ -11,7 +11,7 @@ import { formatAge, formatPlatform, nameTaskState } from '../../../swarm/cluster
 import { findActivity, formatBusyTasks, isDraining } from '../../../swarm/cluster/find-activity.ts'
 import { maskSetting } from '../../../swarm/masking/mask-text.ts'
 import type { NodeHealth } from '../../../swarm/nodes/health.ts'
-import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
+import { lacksAccess, type NodeProblem } from '../../../swarm/nodes/node-problem.ts'
 import { type NodeUsage, sumUsage, type Usage } from '../../../swarm/nodes/usage.ts'
 import { parseConstraints } from '../../../swarm/rules/constraints.ts'
 import { countResourcesOfKind } from '../../../swarm/rules/generic-resources.ts'
@@ -36,7 +36,7 @@ import { type Fact, type FactPart, fact, factList, heading, meter } from '../../
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { isStale } from '../../state/last-known.ts'
-import { adviseOnNode, findAllHealth, findNodeProblem, findNodeUsage } from '../../state/node-reports.ts'
+import { adviseOnNode, findAllHealth, findNodeProblem, findNodeUsage, isMeasuring } from '../../state/node-reports.ts'
 import type { NodeStatusTimes, Resource, StatusTimes } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
@@ -65,6 +65,7 @@ export function nodeFacts(state: State): readonly Fact[] {
     findNodeUsage(state, nodeId),
     findAllHealth(state).get(nodeId),
     findNodeProblem(state, nodeId, 'health'),
+    isMeasuring(state),
     state.settings.bindings,
     state.past === null,
   )
@@ -132,13 +133,16 @@ const factsOf = memoizeLast(
     usage: NodeUsage | null,
     health: NodeHealth | undefined,
     problem: NodeProblem | null,
+    isHealthRequested: boolean,
     bindings: readonly KeyBinding[],
     isLive: boolean,
   ): readonly Fact[] => [
     ...statusFacts(entry, statusTimes, stateAgeMs, leader, displayTime),
     ...engineStateFact(entry, cluster),
     ...taskFacts(entry, cluster),
-    ...healthFacts(entry, health, problem && adviseOnNode(bindings, entry.name, problem), isLive),
+    ...(problem !== null && lacksAccess(problem) && !isHealthRequested
+      ? []
+      : healthFacts(entry, health, problem && adviseOnNode(bindings, entry.name, problem), isLive)),
     ...resourceFacts(entry, usage, 'free'),
     ...memoryCgroupFacts(entry, cluster, health),
     ...labelFacts('Labels', entry.node.labels),

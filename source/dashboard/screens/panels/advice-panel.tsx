@@ -8,7 +8,7 @@ import type { Fact } from '../../components/facts/fact.ts'
 import { wrapFacts } from '../../components/facts/wrap-facts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { List, ListRow } from '../../components/table/list.tsx'
-import { formatPosition, visibleWindow } from '../../components/table/list-size.ts'
+import { formatPosition, type Window } from '../../components/table/list-size.ts'
 import { findKeyName, listChangeBindings } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
@@ -27,19 +27,26 @@ export function advicePanel<Name extends string>(options: PageOptions<Name>): Pa
   return panel
 }
 
-export const countAdviceRows = (state: State, panel: PanelDefinition<Fact>, width: number): number =>
-  wrapFacts(listRows(state, panel), width, typesetterOf(state)).flat().length
+/** Has room for the highest fact that can be unfolded, so that the panel keeps its height while the selection moves. */
+export function countAdviceRows(state: State, panel: PanelDefinition<Fact>, width: number): number {
+  const facts = listRows(state, panel)
+  const selections = [null, ...facts.flatMap(({ id, folded }) => (folded === undefined ? [] : id))]
+  const count = (selectedId: string | null) =>
+    wrapFacts(facts, width, typesetterOf(state), { selectedId }).flat().length
+  return Math.max(...selections.map(count))
+}
 
-/** Scrolls by rows, because one fact can be higher than the panel. */
+/** Scrolls by whole facts, so that no command is shown without the warnings above it. */
 function AdvicePage({ panel, pane }: { readonly panel: PanelDefinition<Fact>; readonly pane: PaneProps }): ReactNode {
   const state = useDashboardState()
   const facts = listRows(state, panel)
   const hint = facts.some(({ action }) => action !== undefined) ? drawChoiceHint(state, pane) : []
-  const wrapped = wrapFacts(facts, pane.width, useTypesetter(), hint.length > 0)
+  const selectedId = findSelectedId(state, panel)
+  const wrapped = wrapFacts(facts, pane.width, useTypesetter(), { selectedId, canAct: hint.length > 0 })
   const ids = facts.flatMap(({ id }, index) => wrapped[index]?.map(() => id) ?? [])
-  const selected = pane.isFocused ? ids.indexOf(findSelectedId(state, panel) ?? '') : -1
+  const selected = pane.isFocused ? ids.indexOf(selectedId ?? '') : -1
   const height = pane.height - BORDER_ROWS
-  const window = visibleWindow(ids.length, height, Math.max(0, selected))
+  const window = findWindow(ids, height, selected)
   const rows = cutRows(wrapped.flat().slice(window.first), height)
   useClickableRows(panel.name, { top: BORDER_ROWS / 2, ids: ids.slice(window.first, window.end) })
   return (
@@ -55,6 +62,18 @@ function AdvicePage({ panel, pane }: { readonly panel: PanelDefinition<Fact>; re
       </List>
     </Panel>
   )
+}
+
+/**
+ * The rows that show the selected fact in full, and as many facts above it as fit. `ids`: the fact of each row.
+ * `selected`: the first row of that fact, or -1.
+ */
+function findWindow(ids: readonly string[], height: number, selected: number): Window {
+  const selectedEnd = selected < 0 ? 0 : ids.lastIndexOf(ids[selected] ?? '') + 1
+  const beginsFact = (row: number): boolean => ids[row] !== ids[row - 1]
+  const fitsWithSelected = (row: number): boolean => row === selected || selectedEnd - row <= height
+  const first = [...ids.keys()].find(row => beginsFact(row) && fitsWithSelected(row)) ?? 0
+  return { first, end: Math.min(ids.length, first + height) }
 }
 
 /** Empty if the swarm can't be changed. */

@@ -27,6 +27,7 @@ export function factsPanel<Name extends string>(options: PageOptions<Name>): Pan
     opens: ({ opens }) => opens ?? null,
     actionOf: ({ action }) => action,
     copies: fact => fact.copies ?? fact.command ?? textOfFact(fact),
+    warningsOf: ({ warnings = [] }) => warnings,
     measure: ({ state }) => measureList(state, panel) + WHOLE_FACT_ROWS,
     Component: pane => <FactsPage panel={panel} pane={pane} hasNodeNames={hasNodeNames} />,
     ...rest,

@@ -1,4 +1,5 @@
 import type { ComponentType, ReactNode } from 'react'
+import type { Consequence } from '../../../operations/consequences/consequence.ts'
 import type { RemedyAction } from '../../../operations/remedies/remedy.ts'
 import type { ObjectKind, Ref, ResourceRef } from '../../../swarm/api/references.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -58,6 +59,8 @@ export type PanelDefinition<T = unknown, Name extends string = string> = {
   taskOf?(row: T, state: State): Task | null
   /** The text that `c` copies. Omitted: the name. */
   copies?(row: T, state: State): string
+  /** The warnings that the notice of `c` repeats. */
+  warningsOf?(row: T): readonly Consequence[]
   /** The keys that work here in addition to those that work everywhere. */
   readonly keys?: readonly KeyGroup[] | ((state: State) => readonly KeyGroup[])
   /** Names of the screen with only this panel, for `:`. Omitted if there is no such screen. */

@@ -1,9 +1,9 @@
 import { findRemedyAction, listWarnings, type Remedy } from '../../../operations/remedies/remedy.ts'
 import type { FaultLine } from '../../../swarm/network/explain-fault.ts'
-import { type Row, span } from '../../../text/row.ts'
+import { span } from '../../../text/row.ts'
 import { type Look, QUIET, STRONG } from '../../../text/theme/theme.ts'
-import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
-import { drawLevel, drawRiskRow } from '../../components/level.ts'
+import { commandLine, type Fact, factList } from '../../components/facts/fact.ts'
+import { drawLevel } from '../../components/level.ts'
 
 /** The first line of a finding, a network fault or an effect of an outage. */
 export const troubleHeading = (id: string, look: Look, text: string): Fact => ({
@@ -21,32 +21,23 @@ export const troubleFacts = (id: string, lines: readonly FaultLine[]): readonly 
       : { id: `${id} ${index}`, label, ...(isCommand ? commandLine('', text) : { parts: [span(text)] }) },
   )
 
-/** Each remedy with its warnings and its command. `label`: `confirm` for steps that only look. */
-export const remedyFacts = (remedies: readonly Remedy[], label = 'fix'): readonly Fact[] =>
+/** A fact for each remedy, for a page that wraps its facts. `label`: `confirm` for steps that only look. */
+export const remedyFacts = (remedies: readonly Remedy[], label = FIX): readonly Fact[] =>
   factList(
     label,
-    remedies.flatMap((remedy, index) =>
-      listRemedyLines(remedy).map((line, place) => ({
-        ...line,
-        ...(place === 0 && (remedies.length > 1 || line.action !== undefined) && { hasBullet: true as const }),
-        ...(index > 0 && remedy.risks.length > 0 && { isSecondary: true as const }),
-      })),
-    ),
+    remedies.map(remedy => {
+      const { instruction, command } = remedy
+      const action = findRemedyAction(remedy)
+      return {
+        name: instruction,
+        parts: [span(instruction.replace(/:$/, ''))],
+        warnings: listWarnings(remedy),
+        action,
+        ...(command !== '' && { command }),
+        ...((remedies.length > 1 || action !== undefined) && { hasBullet: true }),
+      }
+    }),
   )
 
-/** `maxInlineLength`: a longer instruction leaves its command to the next line. */
-export function listRemedyLines(remedy: Remedy, maxInlineLength = Number.POSITIVE_INFINITY): readonly FactLine[] {
-  const { instruction, command } = remedy
-  const action = findRemedyAction(remedy)
-  const warnings = drawWarnings(remedy).map((parts, index) => ({ name: `${instruction} ${index}`, parts }))
-  if (command !== '' && warnings.length === 0 && instruction.length <= maxInlineLength)
-    return [{ name: instruction, parts: [span(`${instruction.replace(/:$/, '')}: `)], command, action }]
-  return [
-    { name: instruction, parts: [span(instruction)], action },
-    ...warnings,
-    ...(command === '' ? [] : [{ name: command, ...commandLine('', command), action }]),
-  ]
-}
-
-/** A row for each warning of a remedy. They stand above its command, so a panel that is cut never shows it without them. */
-export const drawWarnings = (remedy: Remedy): readonly Row[] => listWarnings(remedy).map(drawRiskRow)
+/** The label of the first remedy in a list. */
+export const FIX = 'fix'

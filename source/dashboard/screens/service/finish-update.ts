@@ -6,7 +6,9 @@ import {
   replaceReferenceRemedy,
 } from '../../../operations/remedies/remedies-for-service.ts'
 import {
+  findRemedyAction,
   isRollback,
+  listWarnings,
   manualRemedy,
   operationRemedy,
   type Proposal,
@@ -28,10 +30,12 @@ import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate, isShortAfterUpdate } from '../../../swarm/cluster/updates.ts'
 import { isPausedState, isUnfinishedUpdateState } from '../../../swarm/rules/update-states.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
-import { type Fact, factList } from '../../components/facts/fact.ts'
+import { span } from '../../../text/row.ts'
+import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
+import { drawRiskRow } from '../../components/level.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
-import { listRemedyLines } from '../problems/advice-facts.ts'
+import { FIX } from '../problems/advice-facts.ts'
 
 /** An operation that finishes an update that Swarm does not finish by itself. */
 export type WayToFinish = 'roll-back' | 'resume-update' | 'force-update'
@@ -77,13 +81,27 @@ export function finishFacts(
       remedy.keyAction !== null && remedy.keyAction in OPERATION_NAMES ? findKeyName(keys, remedy.keyAction) : ''
     return key === '' ? remedy : { ...remedy, instruction: `${remedy.instruction} (${key})` }
   }
-  // The service's page does not wrap, so a long instruction would push its command out of sight.
-  return factList(
-    'fix',
-    remedies.flatMap(remedy => listRemedyLines(withKey(remedy), MAX_INLINE_LENGTH)),
-  )
+  return factList(FIX, remedies.map(withKey).flatMap(listRemedyLines))
 }
 
+/** A line for the instruction, each warning and the command, because the page of a service does not wrap. */
+function listRemedyLines(remedy: Remedy): readonly FactLine[] {
+  const { instruction, command } = remedy
+  const [action, warnings] = [findRemedyAction(remedy), listWarnings(remedy)]
+  if (command !== '' && warnings.length === 0 && instruction.length <= MAX_INLINE_LENGTH)
+    return [{ name: instruction, ...commandLine(`${instruction.replace(/:$/, '')}: `, command), action }]
+  return [
+    { name: instruction, parts: [span(instruction)], action },
+    ...warnings.map((warning, index) => ({
+      name: `${instruction} ${index}`,
+      parts: drawRiskRow(warning),
+      warning,
+    })),
+    ...(command === '' ? [] : [{ name: command, ...commandLine('', command), warnings, action }]),
+  ]
+}
+
+/** A longer instruction would push its command out of sight. */
 const MAX_INLINE_LENGTH = 30
 
 /** The remedies for the error that has paused the update, or holds its new task. `listFinishSteps` adds the rollback. */

@@ -22,6 +22,7 @@ import {
   formatNoProgress,
   type UpdateDescription,
 } from '../../../swarm/cluster/updates.ts'
+import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { type ServiceUpdateStatus, stackOf } from '../../../swarm/snapshot/service.ts'
 import { joinRows, type Row, SEPARATOR, type Span, span } from '../../../text/row.ts'
@@ -40,6 +41,7 @@ import { drawTriedPorts } from '../network-check/check-results.ts'
 import { WIDE_COLUMNS } from '../panels/layout.ts'
 import type { SummaryPane } from '../panels/panel.ts'
 import { Summary } from '../panels/panes.tsx'
+import { problemsOf } from '../problems/problems.ts'
 import { findShownService } from '../shown-service.ts'
 import { explainStopBriefly, isErrorExplained } from '../slot/explained-error.ts'
 import { findWaysToFinish, formatWaysToFinish } from './finish-update.ts'
@@ -53,7 +55,7 @@ export function ServiceSummary({ height, shown }: SummaryPane): ReactNode {
   if (cluster === undefined || entry === null) return null
   const { takeFitting, keepTag, measure } = typesetterOf(state)
   const width = state.ui.size.columns - BORDER_COLUMNS
-  const counts = drawCounts(entry, cluster)
+  const counts = drawCounts(entry, cluster, problemsOf(state).get(entry.service.id))
   const image = keepTag(formatImage(entry.service.image), width - measure([counts, SEPARATOR]))
   const spec = shown.includes('service-facts') ? [] : [span(image), span(formatServicePorts(entry.service))]
   const dockerCounts = span(explainDockerCounts(entry, cluster), QUIET)
@@ -76,8 +78,11 @@ export const hasSettingsRow = (state: State): boolean =>
 
 const toParts = (spans: Row): readonly Row[] => spans.flatMap(part => (part.text === '' ? [] : [[part]]))
 
-function drawCounts(entry: ClusterService, cluster: Cluster): Span {
-  const look = entry.isBelowTarget || hasNoNode(entry) ? (rateShortage(entry) === 'critical' ? DANGER : WARNING) : GOOD
+/** All tasks of a crash loop can run for a moment, so the counts have the colour of the service's problem. */
+function drawCounts(entry: ClusterService, cluster: Cluster, problem: BrokenObject | undefined): Span {
+  const isShort = entry.isBelowTarget || hasNoNode(entry)
+  const severity = problem?.severity ?? (isShort ? rateShortage(entry) : null)
+  const look = severity === null ? GOOD : severity === 'critical' ? DANGER : WARNING
   return span(formatModeAndCounts(entry, cluster.snapshot.takenAt), look)
 }
 

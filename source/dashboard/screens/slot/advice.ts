@@ -1,5 +1,7 @@
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import {
+  keepRunningRemedy,
+  listFixes,
   remediesForEndedTask,
   remediesForFailure,
   remediesForStuckTask,
@@ -8,32 +10,47 @@ import { remediesForPendingSlot } from '../../../operations/remedies/remedies-fo
 import type { Proposal, Remedy } from '../../../operations/remedies/remedy.ts'
 import { explainSuspectPeer, findSuspectPeer } from '../../../swarm/cluster/down-peers.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
+import { hasRun } from '../../../swarm/cluster/local-data.ts'
+import { hasCrashed, KEEPS_RUNNING_LABEL } from '../../../swarm/cluster/service-kind.ts'
 import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
+import { findCurrentTask } from '../../../swarm/cluster/slot-task.ts'
 import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
+import { isSameVersion } from '../../../swarm/cluster/task-version.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
+import { findOverbookingOf } from '../../../swarm/errors/exit-errors.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
-import { isEvicted } from '../../../swarm/life/outcome.ts'
+import { hasFailedToStart, isEvicted } from '../../../swarm/life/outcome.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
 import { PLAIN, WARNING } from '../../../text/theme/theme.ts'
-import { type Fact, fact } from '../../components/facts/fact.ts'
+import { type Fact, fact, textOfFact } from '../../components/facts/fact.ts'
 import { screenOf } from '../../state/screen.ts'
 import { remedyFacts } from '../problems/advice-facts.ts'
 import { isUpdateStopped, listFinishSteps } from '../service/finish-update.ts'
 import { MAX_FAILURE_AGE_MS } from './explained-error.ts'
+import { withContainerEnd } from './failed-container.ts'
 import { findFailureLook } from './failures.ts'
 import { findHeldUpTask, hasExhaustedNetwork } from './next-steps.ts'
 import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
 
 /** The cause of the slot's problem. `isKnown`: an error shows it; otherwise it is a list of usual causes. */
-type SlotCause = { readonly text: string; readonly isKnown: boolean }
+export type SlotCause = { readonly text: string; readonly isKnown: boolean }
 
-export function findSlotCause(context: SlotContext): SlotCause | null {
-  const { service, cluster, networks } = context
-  const heldUp = findHeldUpTask(context)
+/** The task whose error or end the page explains. */
+export function findTroubledTask(context: SlotContext): Task | null {
   const updateFailure = context.slot.isRunning ? findOwnUpdateFailure(context) : null
-  const task = heldUp ?? findEndedTask(context) ?? updateFailure ?? findEviction(context)
+  const task =
+    findHeldUpTask(context) ??
+    findEndedTask(context) ??
+    updateFailure ??
+    findEviction(context) ??
+    findEarlierCrash(context)
+  return task && withContainerEnd(task, context)
+}
+
+export function findSlotCause(context: SlotContext, task: Task | null): SlotCause | null {
+  const { service, cluster, networks } = context
   if (task === null) return null
   const { cause } = explainError(
     task,
@@ -42,20 +59,21 @@ export function findSlotCause(context: SlotContext): SlotCause | null {
     context.tasks.map(observed => observed.task),
   )
   if (cause !== '') return { text: cause, isKnown: true }
-  if (heldUp === null || hasExhaustedNetwork(context)) return null
+  if (findHeldUpTask(context) === null || hasExhaustedNetwork(context)) return null
   const { causes } = explainTaskState(task, { service: service.service, node: formatNodeName(task.nodeId, cluster) })
   return causes === '' ? null : { text: `Usually ${causes}`, isKnown: false }
 }
 
-/** The cause, and the error that holds a start. Sentences after the first are guesses, and have no colour. */
-export function causeFacts(context: SlotContext, cause: SlotCause | null): readonly Fact[] {
-  const startupError = findHeldUpTask(context)?.error ?? ''
-  const [first = '', ...others] = cause?.text.split(/(?=\. )/) ?? []
-  const look = cause?.isKnown ? findFailureLook(context) : PLAIN
-  return [
-    ...(cause === null ? [] : [fact('cause', span(first, look), span(others.join('')))]),
-    ...(startupError === '' ? [] : [fact('error', span(startupError, cause?.isKnown ? PLAIN : WARNING))]),
-  ]
+/** Sentences after the first are guesses, and have no colour. */
+export function causeFact(context: SlotContext, { text, isKnown }: SlotCause): Fact {
+  const [first = '', ...others] = text.split(/(?=\. )/)
+  return fact('cause', span(first, isKnown ? findFailureLook(context) : PLAIN), span(others.join('')))
+}
+
+/** The error that holds a start. */
+export function startupErrorFacts(context: SlotContext, hasCause: boolean): readonly Fact[] {
+  const error = findHeldUpTask(context)?.error ?? ''
+  return error === '' ? [] : [fact('error', span(error, hasCause ? PLAIN : WARNING))]
 }
 
 /** Another service whose outage may be the cause. `cause`: that of the error, which has the label then. */
@@ -66,7 +84,17 @@ export function peerFacts({ service, cluster, seen }: SlotContext, cause: SlotCa
   return [{ id: 'peer', label: cause === null ? 'cause' : '', parts: [span(explainSuspectPeer(peer), WARNING)], opens }]
 }
 
-export const adviceFacts = (context: SlotContext): readonly Fact[] => remedyFacts(listAdvice(context))
+export const adviceFacts = (context: SlotContext): readonly Fact[] => fixFacts(listAdvice(context))
+
+/** Only the selected fix shows its warnings and its command, so that all of them fit below the cause. */
+export const fixFacts = (remedies: readonly Remedy[], label?: string): readonly Fact[] =>
+  remedyFacts(remedies, label).map(fix => ({
+    ...fix,
+    folded: textOfFact({ parts: fix.parts }).replace(fix.warnings?.length ? INLINE_COMMAND : '', ''),
+  }))
+
+/** Some instructions end with a command that has a placeholder. */
+const INLINE_COMMAND = /: docker .*/
 
 /** The remedies for the slot, then the ways to finish the update of its service. */
 function listAdvice(context: SlotContext): readonly Remedy[] {
@@ -74,8 +102,25 @@ function listAdvice(context: SlotContext): readonly Remedy[] {
   // The page shows the last lines of the log itself.
   const remedies = listSlotRemedies(context).filter(({ keyAction }) => keyAction !== 'logs')
   const steps = isUpdateStopped(entry, cluster) ? listFinishSteps(entry, cluster, remedies) : remedies
-  return guardRemedies(steps, cluster, { service: entry, seen })
+  return steps.length > 0
+    ? guardRemedies(steps, cluster, { service: entry, seen })
+    : guardRemedies(listPrecautions(context), cluster, { service: entry, isTip: true })
 }
+
+/** The remedies for a slot that has no problem now. */
+function listPrecautions(context: SlotContext): readonly Proposal[] {
+  const { service, cluster } = context
+  if (mayHaveStoppedEarly(context)) return [keepRunningRemedy(service.service, cluster)]
+  const crash = findEarlierCrash(context)
+  return crash === null ? [] : listFixes(withContainerEnd(crash, context), service.service, cluster)
+}
+
+/** Whether the slot only counts as completed because of a guess. Many workers have `on-failure`, and should never end. */
+export const mayHaveStoppedEarly = ({ service: { service, kind }, slot }: SlotContext): boolean =>
+  kind === 'one-shot' &&
+  slot.idleReason !== null &&
+  service.restartCondition === 'on-failure' &&
+  !Object.hasOwn(service.labels, KEEPS_RUNNING_LABEL)
 
 function listSlotRemedies(context: SlotContext): readonly Proposal[] {
   const { service } = context.service
@@ -84,9 +129,8 @@ function listSlotRemedies(context: SlotContext): readonly Proposal[] {
   if (heldUp !== null) return remediesForStuckTask(heldUp, service, formatNodeName(heldUp.nodeId, cluster), cluster)
   const ended = findEndedTask(context)
   if (ended === null) return remediesForPendingSlot(slot, context.service, cluster)
-  return slot.downReason?.kind === 'ended'
-    ? remediesForEndedTask(ended, service, cluster)
-    : remediesForFailure(ended, service, cluster)
+  const listRemedies = slot.downReason?.kind === 'ended' ? remediesForEndedTask : remediesForFailure
+  return listRemedies(withContainerEnd(ended, context), service, cluster)
 }
 
 /** The task whose end keeps the slot down or the update paused, or the last failure of a crash loop. */
@@ -98,9 +142,23 @@ function findEndedTask({ service: entry, slot, tasks, cluster }: SlotContext): T
   return failed !== null && slot.tasks.includes(failed) ? failed : null
 }
 
-/** The last ended task, if the managers have rejected it while it ran. That error alone misleads, so it gets its cause. */
-function findEviction({ slot, tasks, now }: SlotContext): Task | null {
-  const last = tasks.find(({ task }) => isTerminal(task.state))?.task
-  const isRelevant = last !== undefined && (slot.downReason !== null || now - last.stateAt < MAX_FAILURE_AGE_MS)
-  return isRelevant && isEvicted(last) ? last : null
+/**
+ * The task that the managers have rejected while it ran. That error alone misleads, so it gets its cause. Once a later
+ * task has run, that cause is over, unless the node is still overbooked.
+ */
+function findEviction({ service: { service }, slot, tasks, cluster, now }: SlotContext): Task | null {
+  const all = tasks.map(({ task }) => task)
+  const last = all.find(task => (slot.isRunning ? isTerminal(task.state) : hasRun(task) || isEvicted(task)))
+  if (last === undefined || !isEvicted(last)) return null
+  if (slot.downReason !== null) return last
+  const isRecent = now - last.stateAt < MAX_FAILURE_AGE_MS
+  return isRecent && findOverbookingOf({ task: last, service, cluster }) !== null ? last : null
+}
+
+/** The last crash of the version that runs now. Nothing has removed its cause, so it may happen again. */
+function findEarlierCrash({ service: { service, kind }, slot, tasks }: SlotContext): Task | null {
+  const current = slot.isRunning ? findCurrentTask(slot) : null
+  const crash = tasks.find(({ task }) => hasCrashed(task, kind) && !isEvicted(task))?.task
+  if (current === null || crash === undefined || hasFailedToStart(crash)) return null
+  return isSameVersion(crash, current, service) ? crash : null
 }

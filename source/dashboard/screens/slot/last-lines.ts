@@ -20,22 +20,20 @@ import { currentView } from '../../state/screen.ts'
 import { findObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { explainMissingLogs } from '../logs/log-problems.ts'
-import { remedyFacts } from '../problems/advice-facts.ts'
 import { findShownService } from '../shown-service.ts'
-import { countFreeRows } from './why-size.ts'
+import { fixFacts } from './advice.ts'
+import { countDetailLines, countFreeRows, takeUntilFixes } from './why-size.ts'
 
 /** Inserts the last log lines of the newest failed task below its failure. `facts`: the explanation of the slot. */
 export function insertLastLines(state: State, facts: readonly Fact[]): readonly Fact[] {
   const failure = findFailure(state, facts)
   if (failure === null) return facts
-  const inserted = facts.toSpliced(
-    failure.factIndex + 1,
-    0,
-    ...logFacts(state, facts, failure, countFreeRows(state, facts)),
-  )
-  // The last row is the state of the service, which the summary shows too. Only a later remedy with a warning may be pushed out of the panel.
-  const fits = countFreeRows(state, inserted) >= -1
-  return fits ? inserted : [...facts, ...logFacts(state, facts, failure, Number.POSITIVE_INFINITY)]
+  const { factIndex } = failure
+  // Without a fix, only the state of the service may be pushed out of sight. The summary shows it too.
+  const untilFixes = takeUntilFixes(facts)
+  const kept = untilFixes.length > 0 ? untilFixes : facts.slice(0, -1)
+  const freeRows = factIndex < kept.length ? countFreeRows(state, kept) : Number.POSITIVE_INFINITY
+  return facts.toSpliced(factIndex + 1, 0, ...logFacts(state, facts, failure, freeRows))
 }
 
 /** The log that `insertLastLines` needs. A log that cannot be read is not requested: the call could hang. */
@@ -107,7 +105,7 @@ function measureTail(state: State, facts: readonly Fact[], lines: readonly strin
   const errorIndex = findLastErrorLine(lines)
   const error = { ...noteFact(lines[errorIndex] ?? ''), maxRows: MAX_ERROR_ROWS }
   const errorRows = errorIndex < 0 ? 0 : countFreeRows(state, facts) - countFreeRows(state, [error, ...facts])
-  const others = [...lines.keys()].slice(-maxLines(state)).filter(index => index !== errorIndex)
+  const others = [...lines.keys()].slice(-countDetailLines(state)).filter(index => index !== errorIndex)
   return { lines, errorIndex, errorRows, rows: errorRows + others.length }
 }
 
@@ -138,7 +136,7 @@ const noteFact = (text: string): Fact => ({ id: `${LABEL} 0`, label: LABEL, part
 
 function logDriverFacts({ latest, service: { service }, cluster }: Failure): readonly Fact[] {
   if (!discardsLog(latest.task) || !discardsLog(service.settings)) return []
-  return remedyFacts(guardRemedies([logDriverRemedy(service, cluster)], cluster), '')
+  return fixFacts(guardRemedies([logDriverRemedy(service, cluster)], cluster), '')
 }
 
 function explainUnreadable({ latest: { task, removedAt }, cluster }: Failure): string | null {
@@ -167,9 +165,6 @@ function explainNoLines(state: State, resource: Resource, task: Task, cluster: C
   if (missingLogs !== '') return `${explainMissingLogs(missingLogs, state)}${retry}`
   return `Empty, or its container was removed from ${node}`
 }
-
-/** A small terminal keeps room for facts that come and go with each attempt. */
-const maxLines = ({ ui }: State): number => (ui.size.rows < 30 ? 3 : 6)
 
 const tailRef = ({ id }: Task): ResourceRef => ({ kind: 'log-tail', taskId: id })
 

@@ -1,9 +1,12 @@
+import { formatCores } from '../../../basics/amounts.ts'
 import { listNames } from '../../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, Slot } from '../../../swarm/cluster/cluster.ts'
-import { formatPlacementObstacle } from '../../../swarm/cluster/format-obstacle.ts'
+import { findReplacementBlocker } from '../../../swarm/cluster/down-reason.ts'
+import { formatGibibytes, formatPlacementObstacle } from '../../../swarm/cluster/format-obstacle.ts'
 import { findPlacementObstacle, findPlacementObstacles } from '../../../swarm/cluster/placement.ts'
 import { readTaskNeeds } from '../../../swarm/cluster/scheduler-view.ts'
-import type { TaskNeeds } from '../../../swarm/rules/scheduler-filters.ts'
+import type { PlacementObstacle, TaskNeeds } from '../../../swarm/rules/scheduler-filters.ts'
+import { holdsResources } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import { span } from '../../../text/row.ts'
 import { QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
@@ -12,19 +15,22 @@ import { screenOf } from '../../state/screen.ts'
 import type { SlotContext } from './slot-context.ts'
 
 /**
- * Why no node can run the task. The scheduler's message only counts nodes for each reason; this names them.
+ * Why no node can run the task. The scheduler's message only counts nodes for each reason; this names them. The nodes
+ * that come closest are first, and those that a constraint excludes are last.
  * Source: moby/swarmkit manager/scheduler/scheduler.go (noSuitableNode)
  */
 export function slotPlacementFacts({ service: { service }, slot, cluster }: SlotContext): readonly Fact[] {
-  const { downReason, liveTask } = slot
+  const downReason = findReplacementBlocker(slot) ?? slot.downReason
   if (downReason?.kind !== 'pending' || downReason.error === '') return []
-  const needs = readTaskNeeds(service, liveTask, cluster)
-  const verdicts = findPlacementObstacles(service, liveTask, cluster).map(({ node, obstacle }) => ({
-    node,
-    ...(obstacle === null
-      ? explainNoObstacle(node, needs, cluster)
-      : { label: UNSUITABLE, text: formatPlacementObstacle(obstacle) }),
-  }))
+  const needs = readTaskNeeds(service, slot.liveTask, cluster)
+  const verdicts = findPlacementObstacles(service, slot.liveTask, cluster)
+    .toSorted((one, other) => rateCloseness(other.obstacle) - rateCloseness(one.obstacle))
+    .map(({ node, obstacle }) => ({
+      node,
+      ...(obstacle === null
+        ? explainNoObstacle(node, needs, cluster)
+        : { label: UNSUITABLE, text: formatPlacementObstacle(obstacle) + formatHolders(node, obstacle, cluster) }),
+    }))
   return [...Map.groupBy(verdicts, ({ text }) => text).values()].flatMap(members => {
     const [first] = members
     if (first === undefined) return []
@@ -42,6 +48,28 @@ export function slotPlacementFacts({ service: { service }, slot, cluster }: Slot
   })
 }
 
+/** A lack of room counts by the part that is free. */
+function rateCloseness(obstacle: PlacementObstacle | null): number {
+  if (obstacle === null) return 1
+  if (obstacle.kind === 'constraint') return -2
+  if (obstacle.kind === 'state' || obstacle.kind === 'availability') return -1
+  return 'free' in obstacle ? obstacle.free / obstacle.wanted : 0
+}
+
+/** `, 700 MiB held by web`, the largest holder first. Empty if the whole node would be too small. */
+function formatHolders({ node, tasks, reserved }: ClusterNode, obstacle: PlacementObstacle, cluster: Cluster): string {
+  if (obstacle.kind !== 'memory' && obstacle.kind !== 'cpu') return ''
+  const resource = obstacle.kind === 'memory' ? 'memoryBytes' : 'nanoCpus'
+  if (obstacle.wanted > node.capacity[resource]) return ''
+  const names = tasks
+    .filter(({ state, reservation }) => holdsResources(state) && reservation[resource] > 0)
+    .toSorted((one, other) => other.reservation[resource] - one.reservation[resource])
+    .map(({ serviceId }) => cluster.serviceById.get(serviceId)?.service.name ?? 'a removed service')
+  const amount = (obstacle.kind === 'memory' ? formatGibibytes : formatCores)(reserved[resource])
+  return `, ${amount} held by ${listNames([...new Set(names)], MAX_NAMED_HOLDERS)}`
+}
+
+const MAX_NAMED_HOLDERS = 3
 const MAX_NAMED_NODES = 8
 const UNSUITABLE = 'unsuitable'
 

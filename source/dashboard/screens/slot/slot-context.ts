@@ -2,6 +2,7 @@ import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/clust
 import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
 import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
+import type { ContainerEnds } from '../../../swarm/snapshot/container-end.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 
@@ -17,6 +18,7 @@ export type SlotContext = {
   readonly now: number
   /** `null` before the networks were read. */
   readonly networks: readonly Network[] | null
+  readonly containers: ContainerEnds
 }
 
 /** The task that made Swarm pause the last update or roll it back, if it belongs to this slot. */

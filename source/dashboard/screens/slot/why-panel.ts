@@ -1,10 +1,15 @@
 import type { Fact } from '../../components/facts/fact.ts'
+import type { State } from '../../state/state.ts'
 import { advicePanel } from '../panels/advice-panel.tsx'
 import type { PanelDefinition } from '../panels/panel.ts'
 import { findShownSlot } from '../shown-service.ts'
 import { findExplainedTask } from '../tasks/task-rows.ts'
+import { listUnreadTasks } from './failed-container.ts'
 import { insertLastLines } from './last-lines.ts'
 import { slotFacts } from './why.ts'
+import { findFirstFixId } from './why-size.ts'
+
+const listFacts = (state: State): readonly Fact[] => insertLastLines(state, slotFacts(state))
 
 /** Explains the state of a slot. Facts are wrapped, except log lines. */
 export const WHY: PanelDefinition<Fact, 'story'> = advicePanel({
@@ -15,7 +20,11 @@ export const WHY: PanelDefinition<Fact, 'story'> = advicePanel({
     return slot === null ? 'Why' : `Why: ${slot.name}`
   },
   keys: ['task'],
-  facts: state => insertLastLines(state, slotFacts(state)),
+  facts: listFacts,
+  preselected: state => findFirstFixId(listFacts(state)),
+  // The first fix may appear or change while the page is open.
+  isUnsettled: () => true,
   taskOf: (_, state) => findExplainedTask(state),
+  nodeNeeds: ({ state }) => ({ container: listUnreadTasks(state).map(({ nodeId }) => nodeId) }),
   empty: 'Nothing to explain',
 })

@@ -7,8 +7,8 @@ import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { listDataRecoverySteps } from '../../../operations/remedies/remedies-for-data.ts'
 import { describeCompletion } from '../../../swarm/cluster/build-slots.ts'
 import type { Cluster, ClusterService, DownReason, IdleReason, Slot } from '../../../swarm/cluster/cluster.ts'
-import { isRecentCrash } from '../../../swarm/cluster/crash-loops.ts'
-import { explainDockerCounts, formatIdleReason } from '../../../swarm/cluster/docker-format.ts'
+import { isInCrashLoop, isRecentCrash } from '../../../swarm/cluster/crash-loops.ts'
+import { explainDockerCounts, formatAge, formatIdleReason } from '../../../swarm/cluster/docker-format.ts'
 import {
   createEndedReason,
   explainDownReason,
@@ -27,12 +27,14 @@ import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { isStartError } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
+import { type ContainerEnds, NO_CONTAINER_ENDS } from '../../../swarm/snapshot/container-end.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { hasSlotPerNode, isJob } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, SEVERITY_LOOKS, STRONG, WARNING } from '../../../text/theme/theme.ts'
-import type { Fact } from '../../components/facts/fact.ts'
+import { type Fact, fact, textOfFact } from '../../components/facts/fact.ts'
+import { drawLevel } from '../../components/level.ts'
 import { formatClockTime } from '../../state/calendar.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { findKnownUntil, findStoppedNodes, formatRunningCount, isStale } from '../../state/last-known.ts'
@@ -40,16 +42,28 @@ import { findResource } from '../../state/resource.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import { findObservedTasks, seenTasksOf } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
-import { remedyFacts } from '../problems/advice-facts.ts'
+import { explainProblem, formatSlotProblem } from '../problems/explain-problem.ts'
+import { problemLook, problemsOf } from '../problems/problems.ts'
 import { formatTimeAtZero } from '../service/change-summary.ts'
 import { findShownService } from '../shown-service.ts'
-import { adviceFacts, causeFacts, findSlotCause, peerFacts } from './advice.ts'
-import { completedTaskFacts, failureFacts } from './failures.ts'
+import {
+  adviceFacts,
+  causeFact,
+  findSlotCause,
+  findTroubledTask,
+  fixFacts,
+  mayHaveStoppedEarly,
+  peerFacts,
+  startupErrorFacts,
+} from './advice.ts'
+import { failedCheckFacts } from './failed-container.ts'
+import { failureFacts } from './failures.ts'
 import { changeFacts, networkFacts, nextStepFacts, updateFacts } from './next-steps.ts'
 import { explainObstacle, slotPlacementFacts } from './placement.ts'
 import type { SlotContext } from './slot-context.ts'
+import { countDetailLines } from './why-size.ts'
 
-/** The page that explains the state of a slot: current state, obstacles, failures, next steps. */
+/** The page that explains the state of a slot: the verdict, its cause, the fixes, and then the details. */
 export function slotFacts(state: State): readonly Fact[] {
   const { screen } = currentView(state)
   const service = findShownService(state)
@@ -59,12 +73,37 @@ export function slotFacts(state: State): readonly Fact[] {
   // Rounded to seconds, so that drawing and selection share the cached rows.
   const now = Math.floor(swarmNow(state) / SECOND_MS) * SECOND_MS
   const answer = findResource(state, { kind: 'networks' })?.value ?? null
-  const facts = factsOf(service, cluster, screen.ref.slot, tasks, seenTasksOf(state), now, answer, isStale(state))
+  const containers = state.past === null ? state.swarm.containerEnds : NO_CONTAINER_ENDS
   const { slot: key } = screen.ref
-  const slot = isStale(state) ? service.slots.find(other => other.key === key) : undefined
+  const facts = factsOf(
+    service,
+    cluster,
+    key,
+    tasks,
+    seenTasksOf(state),
+    now,
+    answer,
+    containers,
+    isStale(state),
+    countDetailLines(state),
+  )
+  const slot = service.slots.find(other => other.key === key)
   if (slot === undefined) return facts
-  const parts = describeLastKnown(state, slot, cluster)
-  return facts.map(fact => (fact.id === 'now' && parts !== null ? { ...fact, parts } : fact))
+  const parts = isStale(state) ? describeLastKnown(state, slot, cluster) : null
+  const known = parts === null ? facts : facts.map(fact => (fact.id === 'now' ? { ...fact, parts } : fact))
+  return addVerdict(state, service, slot, known)
+}
+
+/** Begins with the line of the problem list. It is cut to one row, unless it replaces a cause that it contains. */
+function addVerdict(state: State, { service }: ClusterService, slot: Slot, facts: readonly Fact[]): readonly Fact[] {
+  const problem = problemsOf(state).get(service.id)
+  if (problem === undefined) return facts
+  // The list names only the worst slot, and this one may have another problem.
+  const [listed, own] = [explainProblem(state, problem).text, formatSlotProblem(state, service.id, slot)]
+  const text = listed.includes(own) ? listed : own
+  const verdict = fact('problem', drawLevel(problemLook(problem), text))
+  const others = facts.filter(one => one.id !== 'cause' || !text.includes(textOfFact(one)))
+  return [others.length < facts.length ? verdict : { ...verdict, maxRows: 1 }, ...others]
 }
 
 /** Replaces the current state while the reading is stale. `null` if the slot has neither a problem nor a running task. */
@@ -96,7 +135,9 @@ const factsOf = memoizeLast(
     seen: SeenTasks,
     now: number,
     answer: unknown,
+    containers: ContainerEnds,
     isLastKnown: boolean,
+    maxNodeLines: number,
   ): readonly Fact[] => {
     const slot = service.slots.find(other => other.key === key)
     if (slot === undefined) return [missingSlotFact(service, tasks.length)]
@@ -110,43 +151,60 @@ const factsOf = memoizeLast(
         cluster,
         now,
         networks,
+        containers,
       },
       isLastKnown,
+      maxNodeLines,
     )
   },
 )
 
-/** Most important facts first. */
-function explainSlot(context: SlotContext, isLastKnown: boolean): readonly Fact[] {
-  const cause = findSlotCause(context)
+/** A small terminal shows the facts up to the fixes. The engine's errors stand there only if no cause explains them. */
+function explainSlot(context: SlotContext, isLastKnown: boolean, maxNodeLines: number): readonly Fact[] {
+  const troubled = findTroubledTask(context)
+  const cause = findSlotCause(context, troubled)
   const hasCause = cause?.isKnown === true
+  const nodes = slotPlacementFacts(context)
+  const errors = startupErrorFacts(context, hasCause)
+  const failures = failureFacts(context, troubled, hasCause)
   return [
-    currentStateFact(context, hasCause),
+    currentStateFact(context, troubled, hasCause || nodes.length > 0),
     ...newTaskFacts(context),
-    ...causeFacts(context, cause),
+    ...(cause === null ? [] : [causeFact(context, cause)]),
+    ...failedCheckFacts(troubled),
+    ...(hasCause ? [] : errors),
     ...peerFacts(context, cause),
     ...changeFacts(context),
     ...extraTaskFacts(context),
-    ...missingDataFacts(context),
-    ...slotPlacementFacts(context),
+    ...nodes.slice(0, maxNodeLines),
     ...networkFacts(context),
-    ...failureFacts(context, hasCause),
-    ...completedTaskFacts(context),
-    ...updateFacts(context),
+    ...failures.unexplained,
+    ...missingDataFacts(context),
     ...adviceFacts(context),
+    ...(hasCause ? errors : []),
+    ...nodes.slice(maxNodeLines),
+    ...schedulerErrorFacts(context),
+    ...failures.others,
+    ...updateFacts(context),
     ...nextStepFacts(context),
     serviceFact(context, isLastKnown),
   ]
 }
 
-/** `hasCause`: the next line names the cause, which takes the colour. */
-function currentStateFact(context: SlotContext, hasCause: boolean): Fact {
+function schedulerErrorFacts({ slot }: SlotContext): readonly Fact[] {
+  const reason = findReplacementBlocker(slot) ?? slot.downReason
+  return reason?.kind === 'pending' && reason.error !== '' ? [fact('error', span(reason.error))] : []
+}
+
+/** `hasCause`: a line below names the cause, which takes the colour. */
+function currentStateFact(context: SlotContext, troubled: Task | null, hasCause: boolean): Fact {
   const { slot, cluster, now } = context
   const nodeName = (id: string) => (id === '' ? 'no node' : formatNodeName(id, cluster))
   const { downReason } = slot
   const live = findCurrentTask(slot)
   const nodeId = live?.nodeId || (downReason !== null && 'nodeId' in downReason ? downReason.nodeId : '')
-  const explainingTask = downReason === null ? live : findMostRelevantTask(slot)
+  const isLooping = isInCrashLoop(context.service, slot, cluster)
+  const explainingTask = downReason !== null ? findMostRelevantTask(slot) : isLooping ? null : live
   const hasExited = explainingTask?.state === 'complete' && context.service.kind === 'server'
   const isUnknown = explainingTask !== null && findActivity(explainingTask, cluster) === 'unknown'
   const sign =
@@ -173,30 +231,31 @@ function currentStateFact(context: SlotContext, hasCause: boolean): Fact {
     return {
       id: 'now',
       label: 'now',
-      parts: [...sign, span(explainIdleSlot(context, slot.idleReason), GOOD)],
+      parts: [...sign, span(explainIdleSlot(context, slot.idleReason), mayHaveStoppedEarly(context) ? PLAIN : GOOD)],
       ...opens,
     }
   }
-  const text = slot.isRunning
-    ? `${slot.name} is running on ${nodeName(live?.nodeId ?? '')}${hasFailedRecently(context) ? ', but failed recently' : ''}`
-    : explainMissingTask(context)
-  return {
-    id: 'now',
-    label: 'now',
-    parts: [...sign, span(text, slot.isRunning && !hasFailedRecently(context) ? GOOD : QUIET)],
-    ...opens,
-  }
+  if (!slot.isRunning) return { ...fact('now', ...sign, span(explainMissingTask(context), QUIET)), ...opens }
+  const running = `${slot.name} is running on ${nodeName(live?.nodeId ?? '')}`
+  if (isLooping) return { ...fact('now', span(`${running}, between two failures`)), ...opens }
+  if (hasFailedRecently(context))
+    return { ...fact('now', ...sign, span(`${running}, but failed recently`, WARNING)), ...opens }
+  const past = troubled !== null && isTerminal(troubled.state) ? `. It failed ${formatAge(troubled.stateAt, now)}` : ''
+  return { ...fact('now', ...sign, span(running, GOOD), span(past)), ...opens }
 }
 
-function explainIdleSlot({ service: { kind }, slot, cluster, now }: SlotContext, reason: IdleReason): string {
+function explainIdleSlot(context: SlotContext, reason: IdleReason): string {
+  const { service, slot, cluster, now } = context
   const last = slot.tasks.find(({ state }) => state === 'complete')
   const end = last === undefined ? 'completed' : formatCompletion(last, cluster, now)
   const next = reason.kind === 'next-run' ? `; ${formatIdleReason(reason, now)}` : ''
-  return `${slot.name} ${end}${next}${KIND_REASONS[kind]}`
+  return `${slot.name} ${end}${next}${mayHaveStoppedEarly(context) ? NO_RESTART : KIND_REASONS[service.kind]}`
 }
 
 const formatCompletion = (task: Task, cluster: Cluster, now: number): string =>
   `${formatIdleReason(describeCompletion(task, cluster), now)} on ${formatNodeName(task.nodeId, cluster)}`
+
+const NO_RESTART = '. The restart condition on-failure does not restart a task after exit code 0'
 
 const KIND_REASONS: Readonly<Record<ServiceKind, string>> = {
   server: '',
@@ -211,10 +270,7 @@ function newTaskFacts(context: SlotContext): readonly Fact[] {
   const downReason = findReplacementBlocker(context.slot)
   if (downReason === null) return []
   const text = formatDownReason(downReason, id => formatNodeName(id, context.cluster), context.now)
-  return [
-    { id: 'new-task', label: 'new task', parts: [span(text, WARNING)] },
-    ...slotPlacementFacts({ ...context, slot: { ...context.slot, downReason } }),
-  ]
+  return [{ id: 'new-task', label: 'new task', parts: [span(text, WARNING)] }]
 }
 
 const hasFailedRecently = ({ service, tasks, now }: SlotContext): boolean =>
@@ -223,6 +279,8 @@ const hasFailedRecently = ({ service, tasks, now }: SlotContext): boolean =>
 /** Short for errors: the facts below give the error, the count and the node. */
 function formatDownReason(reason: DownReason, nodeName: (id: string) => string, now: number): string {
   if (reason.kind === 'ended' && reason.error !== '') return `${capitalise(reason.state)}, not restarted`
+  if (reason.kind === 'pending' && reason.error !== '')
+    return explainDownReason({ ...reason, error: 'no suitable node' }, nodeName, now)
   if (reason.kind === 'under-way') return explainDownReason({ ...reason, error: '' }, nodeName, now)
   if (reason.kind !== 'failing') return explainDownReason(reason, nodeName, now)
   if (reason.exitCode === 0 && reason.error === '') return reason.times === 1 ? 'It has exited' : 'It keeps exiting'
@@ -286,7 +344,7 @@ const extraTaskFacts = ({ service, slot, cluster, now }: SlotContext): readonly 
     const { text, why } = explainFinding(finding, now)
     return [
       { id: finding.id, label: 'extra task', parts: [span(text, WARNING), span(`. ${why}`)] },
-      ...remedyFacts(findRemedies(finding, finding.subjects[0], cluster)),
+      ...fixFacts(findRemedies(finding, finding.subjects[0], cluster)),
     ]
   })
 
@@ -300,6 +358,6 @@ function missingDataFacts({ service, slot, cluster, now }: SlotContext): readonl
       label: 'data',
       parts: [span(explainMissingData(missing, now), missing.evidence === 'visited' ? PLAIN : WARNING)],
     },
-    ...remedyFacts(guardRemedies(listDataRecoverySteps(missing, cluster), cluster, { service, isTip: true })),
+    ...fixFacts(guardRemedies(listDataRecoverySteps(missing, cluster), cluster, { service, isTip: true })),
   ]
 }

@@ -24,11 +24,12 @@ import type { TerminalSize } from '../../state/terminal-size.ts'
 import { isRevealed, objectOf } from '../inspect/inspected-document.ts'
 import { describeRole } from '../nodes/manager-status.ts'
 
-/** The page about the swarm's settings and the commands to join it. Empty before the settings were read. */
+/** The page about the swarm's settings and the commands to join it. Without a leader, the last reading has the settings. */
 export function swarmFacts(state: State): readonly Fact[] {
-  const object = objectOf(findResource(state, { kind: 'swarm' }))
-  const settings = object === null ? null : settingsOf(object)
   const cluster = state.swarm.reading?.cluster
+  const lastKnown = isQuorumOutdated(state) ? cluster?.snapshot.apiCluster : undefined
+  const object = objectOf(findResource(state, { kind: 'swarm' })) ?? lastKnown
+  const settings = object === undefined ? null : settingsOf(object)
   if (settings === null || cluster === undefined) return []
   const now = swarmNow(state)
   return [

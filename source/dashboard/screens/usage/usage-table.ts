@@ -1,10 +1,11 @@
 import { formatCount } from '../../../basics/text.ts'
+import { lacksAccess } from '../../../swarm/nodes/node-problem.ts'
 import type { Passage } from '../../../text/passage.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
 import { visibleWindow } from '../../components/table/list-size.ts'
-import { adviseOnNode, findNodeProblem } from '../../state/node-reports.ts'
+import { adviseOnNode, findNodeProblem, isMeasuring } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -49,17 +50,30 @@ export function isSortedByUsage<T>(state: State, { name, columns = [] }: PanelDe
   return columns.some(column => column.isUsage && column.name === sort?.column)
 }
 
-/** Says why the selected row has no numbers. If it has some, says it for the first node that has none. */
+/**
+ * Says why the selected row has no numbers. If it has some, says it for the first node that has none. Many pages show
+ * the numbers beside their topic, so missing access is mentioned only if the user has asked for them.
+ */
 export function explainMissingUsage(state: State, selectedNodeId: string): readonly Passage[] {
   const { usage: measured } = state.swarm.nodeRequests.needs
-  const failing = measured.filter(id => findNodeProblem(state, id, 'usage') !== null)
+  const failing = measured.filter(id => {
+    const problem = findNodeProblem(state, id, 'usage')
+    return problem !== null && (!lacksAccess(problem) || isUsageRequested(state))
+  })
   const nodeId = failing.includes(selectedNodeId) ? selectedNodeId : (failing[0] ?? '')
   const problem = findNodeProblem(state, nodeId, 'usage')
   const name = state.swarm.reading?.cluster.nodeById.get(nodeId)?.name
   if (problem === null || name === undefined) return []
   const { text, command } = adviseOnNode(state.settings.bindings, name, problem)
-  const look = problem.kind === 'no-rule' || problem.kind === 'off' ? QUIET : WARNING
+  const look = lacksAccess(problem) ? QUIET : WARNING
   return [{ text, look, maxRows: 3 }, ...(command === '' ? [] : [{ command, look: PLAIN }])]
+}
+
+/** Whether the user has turned measuring on, opened a screen of CPU and memory, or sorted by them. */
+function isUsageRequested(state: State): boolean {
+  const { screen, sorts } = currentView(state)
+  const isSorted = Object.values(sorts).some(sort => sort?.column === 'cpu' || sort?.column === 'mem')
+  return isMeasuring(state) || isSorted || screen.kind === 'trends' || screen.kind === 'top'
 }
 
 /** Warns that an order by CPU or memory covers only a part of the swarm. */

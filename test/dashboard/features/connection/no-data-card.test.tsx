@@ -55,5 +55,5 @@ test('the only manager gets no advice to restart it while it may be starting', (
 test('with earlier data too, a long election is called no leader', () => {
   const app = appWith(wellReading).refuse(25)
   assert.match(frameOf(app.state), /○ no leader.*Quorum ─+ no leader/s)
-  assert.match(app.type(':recovery').press('enter').notice, /^No leader: start or reconnect managers that are down/)
+  assert.match(frameOf(app.type(':recovery').press('enter').state), /No leader for 2\d s.*Start or reconnect m2 or m3/s)
 })

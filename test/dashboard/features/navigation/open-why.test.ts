@@ -35,7 +35,7 @@ const paused: Partial<ApiReading> = {
 describe('w on a service whose replicas all run', () => {
   test('says why its update is paused, and how to finish it', () => {
     const app = appWith(paused, {}, { screen: 'services' }).press('w')
-    assert.match(frameOf(app.state), /Why: web\.1.*log +Reading.*update +paused.*docker service rollback web/s)
+    assert.match(frameOf(app.state), /Why: web\.1.*log +Reading.*docker service rollback web.*update +paused/s)
     const facts = progressFacts(app.state)
     assert.deepEqual(textsUnder(facts, 'cause'), ['web.1 failed on w1: task: non-zero exit (1)'])
     assert.deepEqual(textsUnder(facts, 'fix'), [

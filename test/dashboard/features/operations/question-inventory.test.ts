@@ -53,7 +53,7 @@ describe('the question about a drain', () => {
   test('says why a node cannot be read, and keeps the suspicion', () => {
     const app = askForDrain().consider(PLAN).press('ctrl+n')
     app.readInventory = () => null
-    assert.match(frameOf(app.answerInventory().state), /app may not start.*Can't reach w1: add "nodes:/s)
+    assert.match(frameOf(app.answerInventory().state), /app may not start.*Access to w1 is not set up: add "nodes:/s)
   })
 
   test('does not wait for a node', () => {

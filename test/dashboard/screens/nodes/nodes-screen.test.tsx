@@ -28,8 +28,12 @@ test('from 10 rows on, a footer explains missing usage and takes its rows from t
     const result = { ok: false, problem: { kind: 'no-rule' } } as const
     app.happen({ kind: 'node-answered', requestId, nodeId: target.node.id, result })
   }
-  const lines = renderScreen(app.state, 10)
+  assert.equal(renderScreen(app.state, 10).at(-1), '┗━┛', 'the user has not asked for the numbers')
+  const lines = renderScreen(app.type(':measure').press('enter').state, 10)
   assert.equal(lines[0], '┏━ Nodes 7 ━ 1-6 of 7 ━┓')
-  assert.deepEqual(lines.slice(-2), ['┗━┛', ` Can't reach m1: add "nodes: ssh://USER@{address}" to the configuration`])
+  assert.deepEqual(lines.slice(-2), [
+    '┗━┛',
+    ` Access to m1 is not set up: add "nodes: ssh://USER@{address}" to the configuration`,
+  ])
   assert.equal(renderScreen(app.state, 9).at(-1), '┗━┛')
 })

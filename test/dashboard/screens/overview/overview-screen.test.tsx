@@ -269,8 +269,9 @@ describe('the problems', () => {
   test('Enter explains an election, and opens the card for a lost quorum again', () => {
     const app = focusProblems(appWith(wellReading).refuse(3))
     assert.equal(readSelected(app)[0], 'managers')
-    assert.match(frameOf(app.press('enter').state), /The managers are electing a leader, which takes up to 90 s/)
+    assert.match(frameOf(app.press('enter').state), /No leader for .*An election can take 90 s/s)
     const card = /force-new-cluster/
+    assert.doesNotMatch(frameOf(app.state), card)
     assert.doesNotMatch(frameOf(app.refuse(120).press('esc').state), card)
     assert.match(frameOf(focusProblems(app).press('enter').state), card)
   })

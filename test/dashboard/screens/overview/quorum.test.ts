@@ -36,12 +36,12 @@ test('a lost quorum is inverse on the faded screen, and its hint is whole', asyn
   }
 })
 
-test('"no majority" follows from the last reading at once, and the recovery card waits 90 s', () => {
+test('"no majority" follows from the last reading at once, and the last resort waits 90 s', () => {
   const app = appWith(managers(3, 2)).refuse(3)
   assert.match(readQuorum(app), /^Quorum no majority: 1 of 3, need 2 \/ ○ m1 was leader/)
   assert.match(frameOf(app.state), /○ no majority \d+ s/)
   assert.doesNotMatch(frameOf(app.refuse(70).state), /electing|force-new-cluster/)
-  assert.match(app.type(':recovery').press('enter').notice, /No majority/)
+  assert.doesNotMatch(frameOf(app.type(':recovery').press('enter').state), /force-new-cluster/)
   assert.match(frameOf(app.refuse(20).state), /force-new-cluster/)
 })
 
@@ -107,4 +107,25 @@ test('"no majority" ends when a missing manager answers again', () => {
   const { requestId } = app.state.swarm.polling.probe
   app.happen({ kind: 'probe-failed', requestId, problem: { kind: 'no-leader', how: 'quorum', detail: '' } })
   assert.match(readQuorum(app), /electing a leader .* ○ m2/)
+})
+
+test('without a leader, w opens the harmless steps, and the last resort still comes by itself after 90 s', () => {
+  const app = appWith(managers(3, 0)).refuse(30).press('3', 'w')
+  assert.match(frameOf(app.state), /No leader for 2\d s.*Run docker node ls on m2 \(10\.0\.0\.\d\)/s)
+  assert.doesNotMatch(frameOf(app.press('c').state), /force-new-cluster/)
+  assert.doesNotMatch(frameOf(app.press('esc').state), /docker node ls/)
+  assert.match(frameOf(app.refuse(70).state), /force-new-cluster/)
+})
+
+test('those steps close when the swarm has a leader again, and stay closed in the next election', () => {
+  const app = appWith(managers(3, 0)).refuse(30).press('w').readNext(managers(3, 0))
+  assert.doesNotMatch(frameOf(app.state), /docker node ls/)
+  assert.doesNotMatch(frameOf(app.refuse(30).state), /docker node ls/)
+})
+
+test('without a leader, the page of the swarm has the managers of the last reading', () => {
+  assert.match(
+    frameOf(appWith(managers(3, 0)).refuse(30).press('6').state),
+    /last known: 3 of 3.*m2 +10\.0\.0\.\d:2377/s,
+  )
 })

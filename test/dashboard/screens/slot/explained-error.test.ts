@@ -17,15 +17,15 @@ function watchFailedUpdate(context) {
   return seen.pass(20)
 }
 
-test('w prints an error once above the tasks, below its cause, and only the cause is red', context => {
+test('below the verdict, w prints an error once, after its cause, and only the cause is red', context => {
   const seen = watchFailedUpdate(context)
   const screen = seen.screen('w')
-  const outsideTasks = screen.replace(/ Tasks \d+ ─.*┘/s, '')
+  const outsideTasks = screen.replace(/ Tasks \d+ ─.*┘/s, '').replace(/ problem .*/, '')
   assert.equal(outsideTasks.match(/starting container failed|can't start:/g).length, 1, screen)
   assert.match(screen, /paused: mailer\.\d failed on node\d; 1 old task/)
   const facts = slotFacts(seen.app.press('w').state)
   const red = facts.filter(({ label, parts }) => label !== '' && parts.some(({ look }) => look === DANGER))
-  assert.deepEqual([facts[1].label, red.map(({ label }) => label)], ['cause', ['cause']])
+  assert.deepEqual([facts[2].label, red.map(({ label }) => label)], ['cause', ['cause']])
 })
 
 test('other screens have the telling part of the error in their last event', context => {

@@ -86,7 +86,7 @@ describe('the last lines of a failed task', () => {
     assert.deepEqual(logRows(app), ['Reading the last lines…'])
     send(app, numbered(9))
     assert.deepEqual(requested(app), ['t2'])
-    assert.match(labels(app).join(), /^now,failed,log,.*next,service$/)
+    assert.match(labels(app).join(), /^problem,now,failed,log,.*next,service$/)
     assert.deepEqual(logRows(app), ['line 7', 'line 8', 'line 9'])
   })
 
@@ -140,7 +140,7 @@ describe('the last lines of a failed task', () => {
   })
 
   test('open the whole log of their task', () => {
-    const app = send(openWhy(readingOf([attempt(1)])), ['gives up']).press('down', 'down', 'enter')
+    const app = send(openWhy(readingOf([attempt(1)])), ['gives up']).press('down', 'down', 'down', 'enter')
     assert.deepEqual(app.view.screen, { kind: 'logs', ref: { kind: 'task', id: 't1' } })
   })
 
@@ -238,9 +238,9 @@ describe('the log of a failed task is requested', () => {
     assert.deepEqual(requested(openWhy(readingOf([attempt(1), rejected(2)]))), ['t1'])
   })
 
-  test('only while the page shows its failure', () => {
+  test('for the last failure, however old it is', () => {
     const tasks = [attempt(1, { createdAgoMs: 7200 * SECOND_MS }), apiTask({ service: 'api', slot: 1, node: 'w1' })]
-    assert.deepEqual(requested(openWhy(readingOf([], { tasks }))), [])
+    assert.deepEqual(requested(openWhy(readingOf([], { tasks }))), ['t1'])
   })
 
   test('neither when looking back nor in a replay', () => {

@@ -12,17 +12,14 @@ const thirdSlot = (service: string, view: StateFields['view'] = {}) =>
 
 test('the explanation is between the service and the tasks of the slot', () => {
   const lines = renderScreen(thirdSlot('api'), 19)
-  assert.deepEqual(upperBorders(lines), ['┌─ Service api ─┐', '┌─ Why: api.3 ─ 1-3 of 8 ─┐', '┏━ Tasks 2 ━┓'])
-  assert.match(lines[6], /^│ now ▂ api\.3 is not running\. /)
+  assert.deepEqual(upperBorders(lines), ['┌─ Service api ─┐', '┌─ Why: api.3 ─ 1-3 of 10 ─┐', '┏━ Tasks 2 ━┓'])
+  assert.match(lines[7], /^│ now ▂ api\.3 is not running\. /)
 })
 
-test('with the focus, the explanation is shown in full and has the pointer only in the first row of a fact', () => {
-  const lines = renderScreen(thirdSlot('api', { focus: 'story' }), 19)
-  assert.deepEqual(lines.slice(5, 8), [
-    '┏━ Why: api.3 ━┓',
-    '┃ › now ▂ api.3 is not running. Pending 40 s: no suitable node (insufficient resources on ┃',
-    '┃ 2 nodes; 1 node not available for new tasks) ┃',
-  ])
+test('with the focus, a page without a fix has the pointer on its verdict', () => {
+  const lines = renderScreen(thirdSlot('api', { focus: 'story' }), 19).filter(line => /›|\$/.test(line))
+  assert.match(lines[0], /^┃ › problem /)
+  assert.equal(lines.filter(line => line.includes('›')).length, 1)
 })
 
 test('a slot of a removed service reports the service as not found', () => {

@@ -8,6 +8,7 @@ import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTask, serviceIdOf } from '../../../helpers/builders/api.ts'
 import { resourcesWith } from '../../../helpers/builders/resource.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
+import { listFactLines } from '../../../helpers/rendering/fact-lines.ts'
 
 type TaskFields = Omit<Parameters<typeof apiTask>[0], 'service'>
 
@@ -25,7 +26,7 @@ type SlotFields = {
   readonly more?: Partial<ApiReading>
 }
 
-/** Explains a slot of `api`, in lines of the form `label: text`. */
+/** Explains a slot of `api`, in lines of the form `label: text`, without the verdict. */
 function explainSlot({ service = {}, tasks = [], slot = '1', more = {} }: SlotFields): readonly string[] {
   const reading = {
     nodes,
@@ -37,7 +38,7 @@ function explainSlot({ service = {}, tasks = [], slot = '1', more = {} }: SlotFi
     screen: { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot } },
     focus: 'story',
   } as const
-  return slotFacts(stateOf({ reading, view })).map(fact => `${fact.label}: ${textOfFact(fact)}`)
+  return listFactLines(slotFacts(stateOf({ reading, view })).filter(({ id }) => id !== 'problem'))
 }
 
 const pending = (error: string, fields: Partial<TaskFields> = {}): TaskFields => ({
@@ -66,17 +67,18 @@ describe('a slot that runs', () => {
     ])
   })
 
-  test('still lists a recent failure, but not one from hours ago', () => {
-    const [now, failures] = explainSlot({ tasks: [{ node: 'w1', createdAgoMs: SECOND_MS }, crash(0)] })
+  test('has the cause of its last failure, but lists no other from hours ago', () => {
+    const [now, cause] = explainSlot({ tasks: [{ node: 'w1', createdAgoMs: SECOND_MS }, crash(0)] })
     assert.equal(now, 'now: api.1 is running on w1, but failed recently')
-    assert.match(
-      failures ?? '',
-      /^failed: once on w1: task: non-zero exit \(137\), killed \(SIGKILL\), often out of memory/,
-    )
-    const before = crash(0, { createdAgoMs: 20 * MINUTE_MS, stateAgoMs: 19 * MINUTE_MS })
-    assert.equal(explainSlot({ tasks: [{ node: 'w1' }, before] })[0], 'now: api.1 is running on w1')
+    assert.match(cause ?? '', /^cause: It has no memory limit/)
     const old = crash(0, { createdAgoMs: 3 * HOUR_MS, stateAgoMs: 2 * HOUR_MS })
-    assert.equal(explainSlot({ tasks: [{ node: 'w1' }, old] }).length, 2)
+    const older = crash(2, { createdAgoMs: 5 * HOUR_MS, stateAgoMs: 4 * HOUR_MS, error: 'other', exitCode: 1 })
+    const lines = explainSlot({ tasks: [{ node: 'w1' }, old, older] })
+    assert.equal(lines[0], 'now: api.1 is running on w1. It failed 2 h ago')
+    assert.match(
+      lines.filter(line => line.startsWith('failed')).join('\n'),
+      /^failed: once on w1: .*\(137\).* 2 h ago$/,
+    )
   })
 })
 
@@ -120,9 +122,10 @@ describe('a slot without a suitable node', () => {
   test('shows the message of the scheduler, the unavailable nodes and those that may fit', () => {
     const lines = explainSlot({ tasks: [pending('no suitable node (2 nodes not available for new tasks)')] })
     assert.deepEqual(lines, [
-      'now: api.1 is not running. Pending 40 s: no suitable node (2 nodes not available for new tasks)',
+      'now: api.1 is not running. Pending 40 s: no suitable node',
       `may fit: ${all.m1}, ${all.w1}: passes all of the scheduler's filters now`,
       ...unavailable,
+      'error: no suitable node (2 nodes not available for new tasks)',
       'next: Starts once a node fits',
       'service: 0 of 1 running',
     ])
@@ -138,7 +141,7 @@ describe('a slot without a suitable node', () => {
     const taken = { id: 'other', slot: 2, node: 'w1', reservations: { NanoCPUs: 1e9 } }
     assert.deepEqual(listNodeChecks({ tasks: [cpu, taken] }), [
       "may fit: m1: passes all of the scheduler's filters now",
-      'unsuitable: w1: not enough CPU: needs 1.5, 1 free',
+      'unsuitable: w1: not enough CPU: needs 1.5, 1 free, 1 held by api',
       ...unavailable,
     ])
   })
@@ -146,8 +149,7 @@ describe('a slot without a suitable node', () => {
   test('shows the constraint that the nodes do not meet', () => {
     const constraints = ['node.platform.os == linux', 'node.labels.disk == nvme']
     assert.deepEqual(listNodeChecks({ service: { constraints }, tasks: [pending('no suitable node (…)')] }), [
-      'unsuitable: m1, w1: does not meet node.labels.disk == nvme',
-      ...unavailable,
+      'unsuitable: m1, w1, w2, w3: does not meet node.labels.disk == nvme',
     ])
   })
 
@@ -207,8 +209,8 @@ describe('a slot that fails', () => {
     assert.deepEqual(explainSlot({ tasks: [waits, ...[0, 1, 2, 3].map(index => crash(index))] }), [
       'now: api.1 is not running. It keeps crashing',
       'cause: It has no memory limit, so w1 ran out of memory, or a program killed it',
-      'failed: 4 × in 36 s on m1, w1: task: non-zero exit (137), killed (SIGKILL), often out of memory; last 5 s ago, about every 12 s',
       "fix: On w1, check that it ran out of memory: docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
+      'failed: 4 × in 36 s on m1, w1: task: non-zero exit (137), killed (SIGKILL), often out of memory; last 5 s ago, about every 12 s',
       'next: Next attempt in 3 s',
       'service: 0 of 1 running',
     ])
@@ -224,8 +226,10 @@ describe('a slot that fails', () => {
     }
     const { exitCode: _, ...fields } = rejected
     const lines = explainSlot({ service: { replicas: 2 }, tasks: [fields, { id: 'other', slot: 2, node: 'm1' }] })
-    assert.match(lines[2] ?? '', /^rejected: once on w1: No such image: api:2; last 5 s ago/)
-    assert.equal(lines[3], 'image: api:2; running tasks use api:1 on m1')
+    assert.match(
+      lines.join('\n'),
+      /^rejected: once on w1: No such image: api:2; last 5 s ago\nimage: api:2; running tasks use api:1 on m1$/m,
+    )
   })
 
   test('shows why the restart condition prevents a restart', () => {
@@ -307,7 +311,7 @@ test('a slot whose task was rejected and not restarted has the state "rejected"'
     screen: { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } },
     focus: 'story',
   } as const
-  assert.deepEqual(slotFacts(stateOf({ reading, view }))[0]?.parts[0], { state: 'rejected' })
+  assert.deepEqual(slotFacts(stateOf({ reading, view }))[1]?.parts[0], { state: 'rejected' })
 })
 
 test('the explanation follows a new reading even if the time has not changed', () => {
@@ -344,7 +348,7 @@ test('a new task without a suitable node is explained while the old one still ru
   const held = { ...pending('no suitable node (max replicas per node limit exceed)'), image: 'api:2' }
   const lines = explainSlot({ service: { maxReplicasPerNode: 1 }, tasks: [held, { node: 'w1', image: 'api:1' }] })
   assert.equal(lines[0], 'now: api.1 is running on w1')
-  assert.equal(lines[1], 'new task: Pending 40 s: no suitable node (max replicas per node limit exceed)')
+  assert.equal(lines[1], 'new task: Pending 40 s: no suitable node')
   assert.match(lines[2] ?? '', /^may fit: m1/)
   assert.match(lines[3] ?? '', /^unsuitable: w1: already has 1 replica, the limit per node/)
 })

@@ -120,7 +120,7 @@ test('a lost leader has its failure and the election marked, and old numbers are
 test('a partly measured swarm says so, and says what to do', () => {
   const { reading, change } = measure(shopReading, 1)
   const fields = { reading, change: { ...change, nodeRequests: askNodes(['m1', 'w1', 'w2'], ['w1', 'w2']) } }
-  assert.match(textOf(fields), /Can't reach w1: add "nodes: [\s\S]*w1 \? \?[\s\S]*% on 1 of 3 nodes/)
+  assert.match(textOf(fields), /Access to w1 is not set up: add "nodes: [\s\S]*w1 \? \?[\s\S]*% on 1 of 3 nodes/)
   assert.match(textOf(fields, 'service-trends'), /only tasks on 1 of 3 nodes/)
 })
 
@@ -159,7 +159,7 @@ test('the tasks are large when the last node has refused', () => {
   assert.match(asking(['m1']), /Measuring used CPU and memory…/)
   assert.match(
     asking(['m1', 'w1']),
-    /Running: 48\/50 ─ target Failed: 12 [\s\S]*Can't reach m1: add[\s\S]*were not measured/,
+    /Running: 48\/50 ─ target Failed: 12 [\s\S]*Access to m1 is not set up: add[\s\S]*were not measured/,
   )
 })
 

@@ -1,0 +1,25 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { readContainerEnd } from '../../source/engine/nodes/read-container-ends.ts'
+
+const failed = Output => ({ ExitCode: 127, Output })
+const checkOf = (FailingStreak, Log, Retries) =>
+  readContainerEnd({
+    State: { Health: { Status: 'unhealthy', FailingStreak, Log } },
+    Config: { Healthcheck: { Retries } },
+  }).failedCheck
+
+test('a check that the stop has interrupted does not hide the output of the one before', () => {
+  const log = [failed('old\n'), failed('old\n'), failed('/bin/sh: curl: not found\n'), { ExitCode: 137, Output: '' }]
+  assert.deepEqual(checkOf(4, log), { exitCode: 127, lines: ['/bin/sh: curl: not found'] })
+})
+
+test('a stopped container is unhealthy only after as many failed checks as its retries', () => {
+  assert.equal(checkOf(2, [failed('a'), failed('b')]), null)
+  assert.deepEqual(checkOf(2, [{ ExitCode: 0, Output: 'ok' }, failed(''), failed('')], 2), { exitCode: 127, lines: [] })
+})
+
+test('an answer without these fields shows nothing', () => {
+  for (const answer of [{}, { State: null, Config: null }, { State: { Health: { FailingStreak: 9, Log: null } } }])
+    assert.deepEqual(readContainerEnd(answer), { isOutOfMemory: false, failedCheck: null })
+})
