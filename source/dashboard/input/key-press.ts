@@ -9,10 +9,10 @@ import { answerQuestion, pasteIntoQuestion } from '../features/operations/answer
 import { pressOtherTargetKey } from '../features/operations/other-target.ts'
 import { pressLoginKey } from '../features/operations/resolve-image.ts'
 import { pressDelayKey } from '../features/operations/switch-delay.ts'
-import { pressRecoveryKey, visibleRecoveryCard } from '../features/recovery/recovery.ts'
+import { closeRecoveryCard, pressRecoveryKey, visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
-import { notify, notifyNoEffect, warn, withNavigation, withRecovery } from '../state/change-state.ts'
+import { notify, notifyNoEffect, warn, withNavigation } from '../state/change-state.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import { newestEntryNumber } from '../state/journal.ts'
 import { findKeyBinding } from '../state/key-bindings.ts'
@@ -108,7 +108,7 @@ function pressUnderCard(state: State, key: string): Step | null {
   if (action?.name === 'why' && lacksLeader(state)) return stay(state)
   if (state.past === null) {
     const isPrompt = action?.name === 'filter' || action?.name === 'command'
-    return isPrompt ? action.run(withRecovery(state, { isCardClosed: true })) : null
+    return isPrompt ? action.run(closeRecoveryCard(state)) : null
   }
   const next = pressBoundKey(state, key)
   const isHidden = next.state.past === state.past && next.state.ui.navigation.stack !== state.ui.navigation.stack
@@ -144,7 +144,7 @@ function pressInHelp(state: State, key: string): Step {
 /** Closes the help, and the recovery card, which would hide the result. */
 function runHelpChoice(state: State, choice: HelpChoice = { refusal: 'That is no longer possible' }): Step {
   if ('refusal' in choice) return stay(notifyNoEffect(state, choice.refusal))
-  const uncovered = visibleRecoveryCard(state) === null ? state : withRecovery(state, { isCardClosed: true })
+  const uncovered = visibleRecoveryCard(state) === null ? state : closeRecoveryCard(state)
   const closed = withNavigation(uncovered, { isHelpOpen: false, prompt: null })
   if ('typed' in choice)
     return andThen(runTypedCommand(closed, choice.after ?? ''), next =>

@@ -3,7 +3,7 @@ import { capitalise, formatCount } from '../../basics/text.ts'
 import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
-import { endsByItself, isAlwaysServer } from '../../swarm/cluster/service-kind.ts'
+import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { isRecycling } from '../../swarm/cluster/slot-condition.ts'
 import { judgePausedUpdate } from '../../swarm/cluster/update-condition.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -147,9 +147,7 @@ export function explainNewRun(entry: ClusterService): readonly Risk[] {
 
 /** The risk of the restart condition `any`. A worker that has exited with 0 looks like a migration that has finished. */
 export function explainEndlessRuns(entry: ClusterService): readonly Risk[] {
-  const { service, slots } = entry
-  const hasCompleted = slots.some(({ tasks }) => tasks.some(({ state }) => state === 'complete'))
-  if (!hasCompleted || isAlwaysServer(service)) return []
+  if (!endsByItself(entry.kind)) return []
   const clause = 'a migration or setup task would run again and again'
   return [{ ...warning('runs-endlessly', entry, capitalise(clause)), clause }]
 }

@@ -17,7 +17,6 @@ import {
   fixWithFlags,
   hasOtherLimit,
   LIMIT_CHANGED,
-  readEngineLog,
   runOnNode,
 } from './known-error.ts'
 import { LOCKED_OUT } from './locked-out.ts'
@@ -50,10 +49,13 @@ export const RUN: ErrorStep = {
       fixes: () => [],
     },
     {
+      // An engine can miss the kernel's notice: moby/moby#38352.
       sentence: KILLED_ERROR,
       isRuledOut: ({ task }) => task.containerEnd?.isOutOfMemory !== false,
-      cause: ({ node }) => `A program killed it: the engine of ${node} reports no lack of memory`,
-      fixes: ({ node }) => [readEngineLog(node)],
+      cause: ({ node }) => `It was killed, and ${node} reports no lack of memory. Usually a user or a program did that`,
+      fixes: ({ node }) => [
+        runOnNode('look', node, 'check whether the kernel killed it', 'journalctl --dmesg --lines 50'),
+      ],
     },
     {
       sentence: KILLED_ERROR,

@@ -1,7 +1,9 @@
 import { formatCount } from '../../basics/text.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Slot } from '../cluster/cluster.ts'
-import { findNodeLocalMounts, formatMountName } from '../cluster/local-data.ts'
+import { findNodeLocalMounts, formatMountName, hasRun } from '../cluster/local-data.ts'
 import { hasCrashed } from '../cluster/service-kind.ts'
+import { lifetimeOf } from '../cluster/stability.ts'
 import { isSameVersion, readPreviousVersion } from '../cluster/task-version.ts'
 import { isPerSlot } from '../cluster/task-volumes.ts'
 import type { Mount } from '../snapshot/mount.ts'
@@ -22,29 +24,43 @@ export const LOCKED_OUT: KnownError = {
   },
   fixes: failure => {
     const replicas = findLockout(failure)?.replicas
-    if (replicas === undefined) return []
+    if (replicas == null) return []
     return [{ effect: 'other', instruction: `Return to ${formatCount(replicas, 'replica')}`, replicas }]
   },
 }
 
-/** `holder`: the slot that had the data first. `replicas`: before the last change. */
-type Lockout = { readonly holder: Slot; readonly mount: Mount; readonly replicas: number }
+type Lockout = {
+  /** The slot that had the data first. */
+  readonly holder: Slot
+  readonly mount: Mount
+  /** The number before the last change; `null` if that is not the number of the slots that work. */
+  readonly replicas: number | null
+}
 
 function findLockout({ task, service, cluster }: Failure): Lockout | null {
   const entry = cluster.serviceById.get(task.serviceId)
   if (service === null || entry?.kind !== 'server' || !service.hasPreviousSpec) return null
   const replicas = countReplicas(readPreviousVersion(service))
-  if (replicas >= countReplicas(service) || task.createdAt < service.updatedAt || !hasCrashed(task, entry.kind))
-    return null
-  const hadDataFirst = (other: Task): boolean =>
-    other.nodeId === task.nodeId && other.createdAt < service.updatedAt && isSameVersion(other, task, service)
-  // A slot that is older than the change has run beside the others before.
-  const own = entry.slots.find(({ tasks }) => tasks.some(({ id }) => id === task.id))
-  if (own?.tasks.some(other => other.createdAt < service.updatedAt && other.desired !== 'remove')) return null
-  const [holder, second] = entry.slots.filter(({ runningTasks }) => runningTasks.some(hadDataFirst))
   const mount = findNodeLocalMounts(service).find(one => !one.isReadOnly && one.source !== '' && !isPerSlot(one))
-  // Two tasks that already share the data show that the program allows it.
-  return holder === undefined || second !== undefined || mount === undefined ? null : { holder, mount, replicas }
+  if (replicas >= countReplicas(service) || mount === undefined || !hasCrashed(task, entry.kind)) return null
+  const isOld = ({ createdAt }: Task): boolean => createdAt < service.updatedAt
+  const hasWorked = (other: Task): boolean =>
+    (other.state === 'running' ? cluster.snapshot.takenAt - other.stateAt : lifetimeOf(other)) >= MIN_WORK_MS
+  const own = entry.slots.find(({ tasks }) => tasks.some(({ id }) => id === task.id))
+  const attempts = own?.tasks.filter(other => hasRun(other) && other.desired !== 'remove') ?? []
+  // A slot that has worked, or has failed on another node too, has another problem.
+  if (attempts.some(other => isOld(other) || hasWorked(other) || other.nodeId !== task.nodeId)) return null
+  const hasNotFailed = (slot: Slot): boolean =>
+    !slot.tasks.some(other => !isOld(other) && hasCrashed(other, entry.kind))
+  const working = entry.slots.filter(slot => slot.isRunning && hasNotFailed(slot))
+  const [holder, second] = working.filter(slot => slot.runningTasks.some(({ nodeId }) => nodeId === task.nodeId))
+  // Two tasks that share the data show that the program allows it.
+  if (second !== undefined || !holder?.runningTasks.some(other => isOld(other) && isSameVersion(other, task, service)))
+    return null
+  return { holder, mount, replicas: working.length === replicas ? replicas : null }
 }
+
+/** A program takes its lock when it starts. */
+const MIN_WORK_MS = MINUTE_MS
 
 const countReplicas = ({ mode }: Service): number => (mode.kind === 'replicated' ? mode.replicas : 0)

@@ -3,7 +3,7 @@ import { isRed } from '../../../operations/consequences/consequence.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { DANGER, KEY, QUIET } from '../../../text/theme/theme.ts'
 import type { Typesetter } from '../../../text/typesetter.ts'
-import { drawRiskRow, levelSign } from '../level.ts'
+import { drawRisk, levelSign } from '../level.ts'
 import { listWidth } from '../table/list-size.ts'
 import { type Fact, partsRow } from './fact.ts'
 
@@ -18,7 +18,7 @@ type WrapOptions = {
 export function wrapFacts(
   facts: readonly Fact[],
   panelWidth: number,
-  { layOut, fit, truncate, wrap, glyphs }: Typesetter,
+  { layOut, fit, measure, takeFitting, truncate, wrap, glyphs }: Typesetter,
   { selectedId = null, canAct = false }: WrapOptions = {},
 ): readonly (readonly Row[])[] {
   const labelWidth = Math.max(0, ...facts.map(({ label }) => textWidth(label))) + LABEL_GAP
@@ -32,13 +32,14 @@ export function wrapFacts(
         span(hasBullet ? bullet.sign : '', bullet.signLook),
         span(warnings.some(isRed) ? `${levelSign(DANGER)} ` : '', DANGER),
       ]
-      return [truncate([...signs, span(folded)], width)]
+      const clauses = folded.split('; ').map(clause => [span(clause)])
+      return [truncate([...signs, ...takeFitting(clauses, span('; '), width - measure(signs))], width)]
     }
     // Wrapping would drop the indentation of a single row.
     if (maxRows !== undefined) return maxRows === 1 ? [truncate(text, width)] : wrap(text, width, { maxRows })
     const passages = [
       ...(parts.length === 0 ? [] : [{ text, ...(hasBullet && bullet) }]),
-      ...warnings.map(warning => ({ text: drawRiskRow(warning) })),
+      ...warnings.map(warning => drawRisk(warning)),
       ...(command === undefined ? [] : [{ command }]),
     ]
     return layOut(passages, width)

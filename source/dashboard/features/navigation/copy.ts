@@ -55,10 +55,10 @@ export function copySelected(state: State): Step {
   const isMasked = copied.text.includes(MASK) || copied.text.includes(MASKED_VALUE)
   const remembered = withNavigation(state, { copiedName: copied.name ?? null })
   const masks = isMasked ? `; masked values stay masked${formatRevealHint(state, focus)}` : ''
-  const warnings = (copied.warnings ?? []).map(({ text }) => text).join('. ')
-  return warnings === ''
-    ? copyText(remembered, copied.text, ` ${label}${masks}`)
-    : copyText(remembered, copied.text, ` the fix${masks}. ${warnings}`, 'warning')
+  const warnings = (copied.warnings ?? []).map(({ text }) => text)
+  if (warnings.length === 0) return copyText(remembered, copied.text, ` ${label}${masks}`)
+  const ending = ` a fix with ${formatCount(warnings.length, 'warning')}${masks}. ${warnings.join('. ')}`
+  return copyText(remembered, copied.text, ending, 'warning')
 }
 
 /** `ending`: the rest of the notice, after "Copied". */

@@ -38,27 +38,37 @@ import { slotKeyOf } from '../../state/task-history.ts'
 import { hasOtherScreen, push, selectProblemObject } from './views.ts'
 
 /**
- * Like `openWhy`. If that finds nothing on the overview or in the list of services, explains the selected or the worst
- * problem: a service by its slot, and all others in the doctor. Without a problem, explains the last failure.
+ * Like `openWhy`. If that finds nothing, explains an old failure of the selected service. The overview and the list of
+ * services also go on to the worst problem, or to a service that has recovered.
  */
 export function openWhyOrWorst(state: State): State {
   const { screen, focus } = currentView(state)
   const own = openWhy(state)
   if (hasOtherScreen(state, own) || screen.kind === 'slot') return own
   const problems = problemsOf(state)
-  const selected = problems.get(selectedId(state, focus) ?? '')
-  const [problem] = selected === undefined ? problems.values() : [selected]
-  if (problem === undefined || (screen.kind !== 'overview' && screen.kind !== 'services')) {
-    const shown = findSelectedNodeId(state) === null ? findShownService(state) : null
-    const failed = shown && findLastFailedSlot(shown)
-    return failed ? openSlot(state, failed.serviceId, failed.key) : own
-  }
+  const isList = screen.kind === 'overview' || screen.kind === 'services'
+  const selected = isList ? problems.get(selectedId(state, focus) ?? '') : undefined
+  if (selected !== undefined) return openProblem(state, selected)
+  const showInstead = (opened: State, name: string): State =>
+    notify(opened, 'info', `${own.ui.navigation.notice?.text}. Showing ${name}`)
+  const [worst] = isList ? problems.values() : []
+  const [recovered] = isList ? (diagnosisOf(state).find(({ kind }) => kind === 'recovered')?.subjects ?? []) : []
+  const shown = findSelectedNodeId(state) === null ? findShownService(state) : null
+  // The user has not always chosen the selection of the overview, so the present comes first there.
+  const isPresentFirst = screen.kind === 'overview' && (worst ?? recovered) !== undefined
+  const failed = shown === null || isPresentFirst ? undefined : findLastFailedSlot(shown)
+  if (failed !== undefined) return openSlot(state, failed.serviceId, failed.key)
+  if (worst !== undefined) return showInstead(openProblem(state, worst), worst.name)
+  return recovered?.kind === 'slot'
+    ? showInstead(openSlot(state, recovered.serviceId, recovered.slot), recovered.name)
+    : own
+}
+
+/** A service is explained by its slot, and all other problems in the doctor. */
+function openProblem(state: State, problem: BrokenObject): State {
   const service = state.swarm.reading?.cluster.serviceById.get(problem.id)
   const ofSlot = service === undefined ? state : openWorstSlot(state, [service], '')
-  const opened = hasOtherScreen(state, ofSlot) ? ofSlot : openInDoctor(state, problem)
-  return problem === selected
-    ? opened
-    : notify(opened, 'info', `${own.ui.navigation.notice?.text}. Showing ${problem.name}`)
+  return hasOtherScreen(state, ofSlot) ? ofSlot : openInDoctor(state, problem)
 }
 
 export const openInDoctor = (state: State, problem: BrokenObject): State =>

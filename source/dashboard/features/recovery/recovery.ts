@@ -170,11 +170,19 @@ function selectableLines(card: RecoveryCardContent): readonly string[] {
 export const offersNewCluster = (card: RecoveryCardContent): boolean =>
   card.kind === 'lost' && card.recovery.autolock !== 'on'
 
+/** After an election has failed, the card still opens by itself. */
+export const closeRecoveryCard = (state: State): State =>
+  withRecovery(
+    state,
+    findRecoveryCard(state)?.kind === 'election'
+      ? { isCardRequested: false }
+      : { isCardClosed: true, hasDetails: false },
+  )
+
 /** Handles a key while the card is on the screen; `null` if the key belongs to the screen below. */
 export function pressRecoveryKey(state: State, card: RecoveryCardContent, key: string): Step | null {
-  // The card opens by itself again when an election has failed.
-  if (card.kind === 'election') return key === 'esc' ? stay(withRecovery(state, { isCardRequested: false })) : null
-  if (key === 'esc') return stay(withRecovery(state, { isCardClosed: true, hasDetails: false }))
+  if (key === 'esc') return stay(closeRecoveryCard(state))
+  if (card.kind === 'election') return null
   if (key === 'c') return card.kind === 'lost' ? copyCommand(state, card.recovery) : null
   const { hasDetails } = state.swarm.recovery
   if (key === 'tab' && offersNewCluster(card)) return stay(withRecovery(state, { hasDetails: !hasDetails }))

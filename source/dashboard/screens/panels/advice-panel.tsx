@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { sum } from '../../../basics/amounts.ts'
 import { cutRows } from '../../../text/command.ts'
 import { addMargins, type Row, span } from '../../../text/row.ts'
 import { KEY, QUIET } from '../../../text/theme/theme.ts'
@@ -30,10 +31,9 @@ export function advicePanel<Name extends string>(options: PageOptions<Name>): Pa
 /** Has room for the highest fact that can be unfolded, so that the panel keeps its height while the selection moves. */
 export function countAdviceRows(state: State, panel: PanelDefinition<Fact>, width: number): number {
   const facts = listRows(state, panel)
-  const selections = [null, ...facts.flatMap(({ id, folded }) => (folded === undefined ? [] : id))]
-  const count = (selectedId: string | null) =>
-    wrapFacts(facts, width, typesetterOf(state), { selectedId }).flat().length
-  return Math.max(...selections.map(count))
+  const measure = (all: readonly Fact[]) => wrapFacts(all, width, typesetterOf(state)).map(rows => rows.length)
+  const [folded, unfolded] = [measure(facts), measure(facts.map(({ folded: _, ...fact }) => fact))]
+  return sum(folded) + Math.max(0, ...unfolded.map((height, index) => height - (folded[index] ?? 0)))
 }
 
 /** Scrolls by whole facts, so that no command is shown without the warnings above it. */

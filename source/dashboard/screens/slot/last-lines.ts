@@ -22,7 +22,7 @@ import type { State } from '../../state/state.ts'
 import { explainMissingLogs } from '../logs/log-problems.ts'
 import { findShownService } from '../shown-service.ts'
 import { fixFacts } from './advice.ts'
-import { countDetailLines, countFreeRows, takeUntilFixes } from './why-size.ts'
+import { countFreeRows, takeUntilFixes } from './why-size.ts'
 
 /** Inserts the last log lines of the newest failed task below its failure. `facts`: the explanation of the slot. */
 export function insertLastLines(state: State, facts: readonly Fact[]): readonly Fact[] {
@@ -105,7 +105,7 @@ function measureTail(state: State, facts: readonly Fact[], lines: readonly strin
   const errorIndex = findLastErrorLine(lines)
   const error = { ...noteFact(lines[errorIndex] ?? ''), maxRows: MAX_ERROR_ROWS }
   const errorRows = errorIndex < 0 ? 0 : countFreeRows(state, facts) - countFreeRows(state, [error, ...facts])
-  const others = [...lines.keys()].slice(-countDetailLines(state)).filter(index => index !== errorIndex)
+  const others = [...lines.keys()].slice(-maxLines(state)).filter(index => index !== errorIndex)
   return { lines, errorIndex, errorRows, rows: errorRows + others.length }
 }
 
@@ -165,6 +165,9 @@ function explainNoLines(state: State, resource: Resource, task: Task, cluster: C
   if (missingLogs !== '') return `${explainMissingLogs(missingLogs, state)}${retry}`
   return `Empty, or its container was removed from ${node}`
 }
+
+/** A small terminal keeps room for facts that come and go with each attempt. */
+const maxLines = ({ ui }: State): number => (ui.size.rows < 30 ? 3 : 6)
 
 const tailRef = ({ id }: Task): ResourceRef => ({ kind: 'log-tail', taskId: id })
 

@@ -27,21 +27,23 @@ export function slotPlacementFacts({ service: { service }, slot, cluster }: Slot
     .toSorted((one, other) => rateCloseness(other.obstacle) - rateCloseness(one.obstacle))
     .map(({ node, obstacle }) => ({
       node,
+      holders: formatHolders(node, obstacle, cluster),
       ...(obstacle === null
         ? explainNoObstacle(node, needs, cluster)
-        : { label: UNSUITABLE, text: formatPlacementObstacle(obstacle) + formatHolders(node, obstacle, cluster) }),
+        : { label: UNSUITABLE, text: formatPlacementObstacle(obstacle) }),
     }))
-  return [...Map.groupBy(verdicts, ({ text }) => text).values()].flatMap(members => {
+  return [...Map.groupBy(verdicts, ({ text, holders }) => text + holders).values()].flatMap(members => {
     const [first] = members
     if (first === undefined) return []
-    const { node, label, text } = first
+    const { node, label, text, holders } = first
     const names = members.map(member => member.node.name)
     return {
-      id: `nodes-${text}`,
+      id: `${NODES_ID}${text}${holders}`,
       label,
       parts: [
         span(listNames(names, MAX_NAMED_NODES), STRONG),
         span(`: ${text}`, label === UNSUITABLE ? WARNING : QUIET),
+        span(holders),
       ],
       opens: screenOf({ kind: 'node', id: node.node.id }),
     }
@@ -57,8 +59,12 @@ function rateCloseness(obstacle: PlacementObstacle | null): number {
 }
 
 /** `, 700 MiB held by web`, the largest holder first. Empty if the whole node would be too small. */
-function formatHolders({ node, tasks, reserved }: ClusterNode, obstacle: PlacementObstacle, cluster: Cluster): string {
-  if (obstacle.kind !== 'memory' && obstacle.kind !== 'cpu') return ''
+function formatHolders(
+  { node, tasks, reserved }: ClusterNode,
+  obstacle: PlacementObstacle | null,
+  cluster: Cluster,
+): string {
+  if (obstacle?.kind !== 'memory' && obstacle?.kind !== 'cpu') return ''
   const resource = obstacle.kind === 'memory' ? 'memoryBytes' : 'nanoCpus'
   if (obstacle.wanted > node.capacity[resource]) return ''
   const names = tasks
@@ -69,7 +75,9 @@ function formatHolders({ node, tasks, reserved }: ClusterNode, obstacle: Placeme
   return `, ${amount} held by ${listNames([...new Set(names)], MAX_NAMED_HOLDERS)}`
 }
 
-const MAX_NAMED_HOLDERS = 3
+const MAX_NAMED_HOLDERS = 2
+/** Begins the ID of each of these facts. */
+export const NODES_ID = 'nodes-'
 const MAX_NAMED_NODES = 8
 const UNSUITABLE = 'unsuitable'
 

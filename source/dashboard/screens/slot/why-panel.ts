@@ -1,3 +1,4 @@
+import { memoize } from '../../../basics/memoize.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import type { State } from '../../state/state.ts'
 import { advicePanel } from '../panels/advice-panel.tsx'
@@ -7,9 +8,12 @@ import { findExplainedTask } from '../tasks/task-rows.ts'
 import { listUnreadTasks } from './failed-container.ts'
 import { insertLastLines } from './last-lines.ts'
 import { slotFacts } from './why.ts'
-import { findFirstFixId } from './why-size.ts'
+import { findFirstFixId, makeRoomForFixes } from './why-size.ts'
 
-const listFacts = (state: State): readonly Fact[] => insertLastLines(state, slotFacts(state))
+/** Cached for each state, because the layout, the selection and the drawing all ask. */
+const listFacts = memoize((state: State): readonly Fact[] =>
+  insertLastLines(state, makeRoomForFixes(state, slotFacts(state))),
+)
 
 /** Explains the state of a slot. Facts are wrapped, except log lines. */
 export const WHY: PanelDefinition<Fact, 'story'> = advicePanel({

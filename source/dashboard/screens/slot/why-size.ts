@@ -5,6 +5,7 @@ import type { State } from '../../state/state.ts'
 import { bodySize } from '../../state/terminal-size.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import { FIX } from '../problems/advice-facts.ts'
+import { NODES_ID } from './placement.ts'
 
 /** A border, the headings and one task. */
 export const MIN_TASKS_HEIGHT = 4
@@ -17,8 +18,17 @@ export function countFreeRows(state: State, facts: readonly Fact[]): number {
   return rows - MIN_SUMMARY_HEIGHT - MIN_TASKS_HEIGHT - BORDER_ROWS - used
 }
 
-/** The most lines of a log, or about nodes, that stand before the fixes. */
-export const countDetailLines = ({ ui }: State): number => (ui.size.rows < 30 ? 3 : 6)
+/** Moves the lines about nodes below the fixes if they would hide one. The first line stays. */
+export function makeRoomForFixes(state: State, facts: readonly Fact[]): readonly Fact[] {
+  const upper = takeUntilFixes(facts)
+  const nodes = upper.filter(({ id }) => id.startsWith(NODES_ID))
+  const others = upper.filter(({ id }) => !id.startsWith(NODES_ID))
+  const isTooMany = (count: number): boolean => countFreeRows(state, [...nodes.slice(0, count), ...others]) < 0
+  const firstMoved = nodes.findIndex((_, index) => index > 0 && isTooMany(index + 1))
+  if (firstMoved < 0) return facts
+  const moved = new Set(nodes.slice(firstMoved))
+  return [...upper.filter(fact => !moved.has(fact)), ...moved, ...facts.slice(upper.length)]
+}
 
 /** The fact that is selected when the page opens. */
 export const findFirstFixId = (facts: readonly Fact[]): string | null =>

@@ -21,6 +21,7 @@ import { KEEPS_RUNNING_LABEL, type ServiceKind } from '../../../swarm/cluster/se
 import { findCurrentTask, findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
 import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
+import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { checkExtraTasks } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
@@ -61,7 +62,6 @@ import { failureFacts } from './failures.ts'
 import { changeFacts, networkFacts, nextStepFacts, updateFacts } from './next-steps.ts'
 import { explainObstacle, slotPlacementFacts } from './placement.ts'
 import type { SlotContext } from './slot-context.ts'
-import { countDetailLines } from './why-size.ts'
 
 /** The page that explains the state of a slot: the verdict, its cause, the fixes, and then the details. */
 export function slotFacts(state: State): readonly Fact[] {
@@ -75,18 +75,7 @@ export function slotFacts(state: State): readonly Fact[] {
   const answer = findResource(state, { kind: 'networks' })?.value ?? null
   const containers = state.past === null ? state.swarm.containerEnds : NO_CONTAINER_ENDS
   const { slot: key } = screen.ref
-  const facts = factsOf(
-    service,
-    cluster,
-    key,
-    tasks,
-    seenTasksOf(state),
-    now,
-    answer,
-    containers,
-    isStale(state),
-    countDetailLines(state),
-  )
+  const facts = factsOf(service, cluster, key, tasks, seenTasksOf(state), now, answer, containers, isStale(state))
   const slot = service.slots.find(other => other.key === key)
   if (slot === undefined) return facts
   const parts = isStale(state) ? describeLastKnown(state, slot, cluster) : null
@@ -98,12 +87,18 @@ export function slotFacts(state: State): readonly Fact[] {
 function addVerdict(state: State, { service }: ClusterService, slot: Slot, facts: readonly Fact[]): readonly Fact[] {
   const problem = problemsOf(state).get(service.id)
   if (problem === undefined) return facts
-  // The list names only the worst slot, and this one may have another problem.
-  const [listed, own] = [explainProblem(state, problem).text, formatSlotProblem(state, service.id, slot)]
-  const text = listed.includes(own) ? listed : own
+  const text = formatVerdict(state, problem, slot)
   const verdict = fact('problem', drawLevel(problemLook(problem), text))
-  const others = facts.filter(one => one.id !== 'cause' || !text.includes(textOfFact(one)))
-  return [others.length < facts.length ? verdict : { ...verdict, maxRows: 1 }, ...others]
+  const rest = facts.filter(one => one.id !== 'cause' || !text.includes(textOfFact(one)))
+  return [rest.length < facts.length ? verdict : { ...verdict, maxRows: 1 }, ...rest]
+}
+
+/** The list has the cause of the worst slot. This slot may have another problem, or none. */
+function formatVerdict(state: State, problem: BrokenObject, slot: Slot): string {
+  const [listed, own] = [explainProblem(state, problem).text, formatSlotProblem(state, problem.id, slot)]
+  if (own !== '') return listed.includes(own) ? listed : own
+  const names = problem.slots.map(({ name }) => name)
+  return names.length === 0 ? listed : `${listNames(names, 1)}: ${listed}`
 }
 
 /** Replaces the current state while the reading is stale. `null` if the slot has neither a problem nor a running task. */
@@ -137,7 +132,6 @@ const factsOf = memoizeLast(
     answer: unknown,
     containers: ContainerEnds,
     isLastKnown: boolean,
-    maxNodeLines: number,
   ): readonly Fact[] => {
     const slot = service.slots.find(other => other.key === key)
     if (slot === undefined) return [missingSlotFact(service, tasks.length)]
@@ -154,13 +148,12 @@ const factsOf = memoizeLast(
         containers,
       },
       isLastKnown,
-      maxNodeLines,
     )
   },
 )
 
 /** A small terminal shows the facts up to the fixes. The engine's errors stand there only if no cause explains them. */
-function explainSlot(context: SlotContext, isLastKnown: boolean, maxNodeLines: number): readonly Fact[] {
+function explainSlot(context: SlotContext, isLastKnown: boolean): readonly Fact[] {
   const troubled = findTroubledTask(context)
   const cause = findSlotCause(context, troubled)
   const hasCause = cause?.isKnown === true
@@ -176,13 +169,12 @@ function explainSlot(context: SlotContext, isLastKnown: boolean, maxNodeLines: n
     ...peerFacts(context, cause),
     ...changeFacts(context),
     ...extraTaskFacts(context),
-    ...nodes.slice(0, maxNodeLines),
+    ...nodes,
     ...networkFacts(context),
     ...failures.unexplained,
     ...missingDataFacts(context),
     ...adviceFacts(context),
     ...(hasCause ? errors : []),
-    ...nodes.slice(maxNodeLines),
     ...schedulerErrorFacts(context),
     ...failures.others,
     ...updateFacts(context),
@@ -203,8 +195,7 @@ function currentStateFact(context: SlotContext, troubled: Task | null, hasCause:
   const { downReason } = slot
   const live = findCurrentTask(slot)
   const nodeId = live?.nodeId || (downReason !== null && 'nodeId' in downReason ? downReason.nodeId : '')
-  const isLooping = isInCrashLoop(context.service, slot, cluster)
-  const explainingTask = downReason !== null ? findMostRelevantTask(slot) : isLooping ? null : live
+  const explainingTask = downReason === null ? live : findMostRelevantTask(slot)
   const hasExited = explainingTask?.state === 'complete' && context.service.kind === 'server'
   const isUnknown = explainingTask !== null && findActivity(explainingTask, cluster) === 'unknown'
   const sign =
@@ -237,9 +228,10 @@ function currentStateFact(context: SlotContext, troubled: Task | null, hasCause:
   }
   if (!slot.isRunning) return { ...fact('now', ...sign, span(explainMissingTask(context), QUIET)), ...opens }
   const running = `${slot.name} is running on ${nodeName(live?.nodeId ?? '')}`
-  if (isLooping) return { ...fact('now', span(`${running}, between two failures`)), ...opens }
-  if (hasFailedRecently(context))
-    return { ...fact('now', ...sign, span(`${running}, but failed recently`, WARNING)), ...opens }
+  // The symbol of a running task is green.
+  if (isInCrashLoop(context.service, slot, cluster))
+    return { ...fact('now', span(`${running}, between two failures`)), ...opens }
+  if (hasFailedRecently(context)) return { ...fact('now', span(`${running}, but failed recently`, WARNING)), ...opens }
   const past = troubled !== null && isTerminal(troubled.state) ? `. It failed ${formatAge(troubled.stateAt, now)}` : ''
   return { ...fact('now', ...sign, span(running, GOOD), span(past)), ...opens }
 }

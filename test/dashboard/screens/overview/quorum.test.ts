@@ -114,6 +114,7 @@ test('without a leader, w opens the harmless steps, and the last resort still co
   assert.match(frameOf(app.state), /No leader for 2\d s.*Run docker node ls on m2 \(10\.0\.0\.\d\)/s)
   assert.doesNotMatch(frameOf(app.press('c').state), /force-new-cluster/)
   assert.doesNotMatch(frameOf(app.press('esc').state), /docker node ls/)
+  assert.doesNotMatch(frameOf(app.press('w', ':', 'esc').state), /docker node ls/)
   assert.match(frameOf(app.refuse(70).state), /force-new-cluster/)
 })
 

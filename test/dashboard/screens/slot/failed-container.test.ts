@@ -73,7 +73,7 @@ describe('after a kill under a memory limit', () => {
 
   test('OOMKilled rules it out, and its fix', context => {
     const screen = answer(context, ended({ isOutOfMemory: false, failedCheck: null }))
-    assert.match(screen, /A program killed it/)
+    assert.match(screen, /node1 reports no lack of memory.*whether the kernel killed it/s)
     assert.doesNotMatch(screen, /Raise the limit/)
   })
 

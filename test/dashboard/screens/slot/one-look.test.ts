@@ -21,6 +21,9 @@ const IMAGES = {
   'pdf:1': exits(50_000, 137, 'xx....'),
   'queue:1': exits(30_000, 0),
   'locks:1': exits(2_000, 1, `.${'x'.repeat(60)}`),
+  'late:1': exits(HOUR_MS, 1, '.x....'),
+  'last:1': exits(2_000, 1, `...${'x'.repeat(60)}`),
+  'worker:1': exits(DAY_MS, 0),
   'third:1': exits(2_000, 1, `..${'x'.repeat(60)}`),
 }
 
@@ -84,7 +87,7 @@ describe('the fixes of a paused update', () => {
 
   test('repeat their warnings when they are copied', context => {
     const { app } = pause(context)
-    assert.match(app.press('w', 'down', 'c').notice, /^Copied the fix\. .*Resumes/)
+    assert.match(app.press('w', 'down', 'c').notice, /^Copied a fix with 2 warnings\. Resumes.*No rollback/)
     assert.equal(app.effects.findLast(({ kind }) => kind === 'copy').text, 'docker service update api')
   })
 
@@ -169,6 +172,19 @@ describe('a slot that runs again after a kill', () => {
     assert.doesNotMatch(seen.pass(600, 100).screen(), /failed 2 times/)
   })
 
+  test('is opened from the tip while another service is selected', context => {
+    const seen = watch(context, [serviceSpec('api'), withLimit(serviceSpec('pdf', { image: 'pdf:1' }))]).pass(300, 5)
+    assert.match(seen.screen('w'), /Why: pdf\.1.*No problems in api\. Showing pdf\.1/s)
+  })
+
+  test('comes before the problem of another service only if the user has selected it', context => {
+    const seen = kill(context, 200)
+    seen.swarm.pass(8 * HOUR_MS)
+    seen.swarm.create(serviceSpec('api', { image: 'crash:1' }))
+    assert.match(seen.pass(60, 2).screen('w'), /Why: api\.1/)
+    assert.match(seen.screen('3', 'end', 'w'), /Why: pdf\.1/)
+  })
+
   test('keeps them for the next morning, until its settings change', context => {
     const seen = kill(context, 200)
     seen.swarm.pass(8 * HOUR_MS)
@@ -189,6 +205,13 @@ describe('a task that has exited with 0', () => {
     assert.match(seen.why(), /on-failure does not restart a task after exit code 0\nfix: If it should keep running/)
     assert.match(seen.why(), warning)
     assert.match(seen.why(), /--restart-condition any queue/)
+  })
+
+  test('after a day of work is no migration', context => {
+    const seen = watch(context, [serviceSpec('queue', { image: 'worker:1', restart: { Condition: 'on-failure' } })])
+    seen.swarm.pass(DAY_MS)
+    assert.match(seen.pass(60, 10).why(), /--restart-condition any queue/)
+    assert.doesNotMatch(seen.why(), /migration/)
   })
 
   test('gets no fix if its service is meant to end', context => {
@@ -234,6 +257,25 @@ describe('an added replica that keeps exiting', () => {
       assert.match(seen.why(), /^problem: .*failures/)
       assert.doesNotMatch(seen.why(), /same volume|Return to/)
     }
+  })
+
+  test('has no such cause if it has worked, or if other added replicas work', context => {
+    const late = add(context, { image: 'late:1' })
+    late.swarm.pass(HOUR_MS)
+    for (const seen of [late.pass(1), add(context, { image: 'last:1' }, 4)]) {
+      assert.match(seen.why(), /^failed: /m)
+      assert.doesNotMatch(seen.why(), /same volume|Return to/)
+    }
+  })
+
+  test('is not sent back to a number that has failed too', context => {
+    const seen = scale(add(context), 'pdf', 3).pass(120, 2)
+    assert.match(seen.why(), /same volume/)
+    assert.doesNotMatch(seen.why(), /Return to/)
+  })
+
+  test('is named in the verdict on the page of the replica that works', context => {
+    assert.match(add(context).screen(...':why pdf.1', 'enter'), /problem +▲ pdf\.2: task: non-zero exit/)
   })
 
   test('has no such cause after another change', context => {
