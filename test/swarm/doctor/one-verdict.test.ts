@@ -145,7 +145,7 @@ describe('a start-first update without room', () => {
   test('gets stop-first or a higher limit as its remedy, and never a forced update', context => {
     const seen = start(context)
     for (const minutes of [0, 30]) {
-      const texts = [seen.pass(minutes * 60, 60).status().text, seen.screen('w')]
+      const texts = [seen.pass(minutes * 60, 60).status().text, seen.why()]
       for (const text of texts) {
         assert.match(text, /--replicas-max-per-node 2 web/)
         assert.match(text, /Or roll back.*service rollback web.*--update-order stop-first --image redis:9 web/s)
@@ -341,7 +341,10 @@ describe('a service that is not meant to keep running', () => {
   })
 
   test('explains itself on w', context => {
-    assert.match(watch(context, migrate).pass(200, 20).screen('w'), /migrate.1 completed 3 min ago .* runs once/)
+    assert.match(
+      watch(context, migrate).pass(200, 20).screen('w'),
+      /migrate.1 completed 3 min ago .* does not restart a task after exit code 0/,
+    )
   })
 })
 
@@ -354,7 +357,7 @@ describe('failures', () => {
     assert.doesNotMatch(seen.status().text, /keeps failing/)
     const { helps, commands } = seen.json().advice.find(({ kind }) => kind === 'recovered')
     assert.deepEqual([helps, commands], [[], []])
-    assert.doesNotMatch(seen.pass(180, 10).screen(), /failed 4 times/)
+    assert.doesNotMatch(seen.pass(720, 30).screen(), /failed 4 times/)
   })
 
   test('of a slow loop count for status and watch while the task runs', context => {
