@@ -54,7 +54,7 @@ const withLimit = spec => ({
 
 test('a crash loop begins with its verdict and has nothing green, also between two crashes', context => {
   const seen = watch(context, [serviceSpec('api', { image: 'crash:1' })]).pass(60, 2)
-  while (!seen.why().includes('is running')) seen.pass(1)
+  for (let second = 0; second < 30 && !seen.why().includes('is running'); second++) seen.pass(1)
   const { state } = seen.app.press('w')
   const facts = slotFacts(state)
   assert.match(seen.why(), /^problem: ▲ task: non-zero exit \(1\), \d+ failures\nnow: .*between two failures/)
