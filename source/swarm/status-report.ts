@@ -74,7 +74,7 @@ type ProblemReport = {
   /** `quorum`, `swarm`, `node w1`, `service api` or `network front`. */
   readonly object: string
   readonly kinds: readonly ProblemKind[]
-  /** Scripts may match this too, so the text of an existing problem stays. */
+  /** For people: its words may change. */
   readonly text: string
 }
 
@@ -201,17 +201,12 @@ function createServiceReport(entry: ClusterService, update: UpdateState | null):
   }
 }
 
-export const createProblemReport = ({
+const createProblemReport = ({ severity, object, kinds, text }: SwarmProblem): ProblemReport => ({
   severity,
-  object,
+  object: formatProblemObject(object),
   kinds,
   text,
-  jsonText = text,
-}: SwarmProblem): ProblemReport => ({
-  severity,
-  object: formatObject(object),
-  kinds,
-  text: jsonText,
 })
 
-const formatObject = (object: SwarmProblemObject) => ('name' in object ? `${object.kind} ${object.name}` : object.kind)
+export const formatProblemObject = (object: SwarmProblemObject): string =>
+  'name' in object ? `${object.kind} ${object.name}` : object.kind

@@ -95,13 +95,13 @@ test('a report contains the quorum, nodes, services and problems', () => {
         severity: 'advice',
         object: 'quorum',
         kinds: ['no-tolerance'],
-        text: 'One more manager down stops the control plane',
+        text: "If one more manager fails, you can't change the swarm",
       },
       {
         severity: 'advice',
         object: 'quorum',
         kinds: ['down-but-counted'],
-        text: 'm3: down, and still counted for the majority of 2 until demoted',
+        text: 'm3 is down but counts toward the majority until you demote it',
       },
     ],
     advice: [],
@@ -156,7 +156,7 @@ test('without a leader, the number of managers can be unknown', () => {
 })
 
 /** Scripts match both. */
-describe('the kinds and the text of a problem do not change', () => {
+describe('the kinds and the text of a problem', () => {
   const managers = (count: number, overrides: Parameters<typeof apiManager>[1] = {}) =>
     Array.from({ length: count }, (_, index) => apiManager(`m${index + 1}`, { isLeader: index === 0, ...overrides }))
   const three = managers(3)
@@ -176,29 +176,33 @@ describe('the kinds and the text of a problem do not change', () => {
       [
         'quorum-lost: The leader reaches 1 of 2 managers, and 2 are needed',
         'manager-unreachable: Manager m2 is unreachable',
-        'even-managers: 2 managers survive no more losses than 1',
+        'even-managers: 2 managers are no safer than 1. Use an odd number',
       ],
     ],
     [
       'one manager',
       { nodes: managers(1) },
-      ['single-manager: There is one manager only: without it nothing can be changed'],
+      ["single-manager: Only one manager. If it fails, you can't change the swarm"],
     ],
     [
       'no manager can be lost',
       { nodes: [...managers(2), apiManager('m3', away)] },
       [
         'manager-down: m3 is down and unreachable',
-        'no-tolerance: One more manager down stops the control plane',
-        'down-but-counted: m3: down, and still counted for the majority of 2 until demoted',
+        "no-tolerance: If one more manager fails, you can't change the swarm",
+        'down-but-counted: m3 is down but counts toward the majority until you demote it',
       ],
     ],
-    ['an even number of managers', { nodes: managers(4) }, ['even-managers: 4 managers survive no more losses than 3']],
-    ['too many managers', { nodes: managers(9) }, ['too-many-managers: 9 managers make each change slower than 7']],
+    [
+      'an even number of managers',
+      { nodes: managers(4) },
+      ['even-managers: 4 managers are no safer than 3. Use an odd number'],
+    ],
+    ['too many managers', { nodes: managers(9) }, ['too-many-managers: 9 managers make changes slower than 7 do']],
     [
       'a zone with too many managers',
       { nodes: managers(3, { labels: { zone: 'a' } }) },
-      ['one-zone: Losing zone a loses the quorum: a m1 m2 m3'],
+      ["one-zone: If zone a fails, you can't change the swarm: 3 of 3 managers are there"],
     ],
     [
       'a node that is down',
@@ -223,7 +227,7 @@ describe('the kinds and the text of a problem do not change', () => {
     [
       'a promoted node that has not joined',
       { nodes: [...three, apiManager('m4', { reachability: null })] },
-      ['no-raft-member: m4 should be a manager and is no member of the raft'],
+      ['no-raft-member: m4 should be a manager but has not joined'],
     ],
     [
       'a drained node with tasks',
@@ -237,12 +241,12 @@ describe('the kinds and the text of a problem do not change', () => {
     [
       'a service without tasks',
       { nodes: three, services: web(2), tasks: [noNode] },
-      ['pending: web has nothing running, 2 wanted: no suitable node'],
+      ['pending: web: 0 of 2 running; no suitable node'],
     ],
     [
       'a service with too few tasks',
       { nodes: three, services: web(2), tasks: [...apiTasks('web', ['m1']), noNode] },
-      ['pending: web runs 1 of 2: no suitable node'],
+      ['pending: web: 1 of 2 running; no suitable node'],
     ],
     [
       'a service whose tasks are missing for several reasons',
@@ -251,7 +255,7 @@ describe('the kinds and the text of a problem do not change', () => {
         services: web(2),
         tasks: [apiTask({ service: 'web', node: 'm1', state: 'preparing', stateAgoMs: 3_600_000 }), noNode],
       },
-      ['pending stuck-task: web has nothing running, 2 wanted: no suitable node'],
+      ['pending stuck-task: web: 0 of 2 running; web.0 is still Preparing on m1'],
     ],
     [
       'an unreachable manager that may be locked',
@@ -271,7 +275,7 @@ describe('the kinds and the text of a problem do not change', () => {
         services: [apiService({ name: 'web', mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } })],
         tasks: [],
       },
-      ['short: Job web does not get on'],
+      ['short: Job web is stuck'],
     ],
     [
       'a paused update',

@@ -6,7 +6,7 @@ import { isLive, isTerminal } from '../rules/task-states.ts'
 import { isUpdatingState } from '../rules/update-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { longestHealthCheckMs, type UpdateSettings } from '../snapshot/service-settings.ts'
-import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
+import { formatNodeName, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { formatUpdateState } from './docker-format.ts'
 import { findPendingCause } from './pending-tasks.ts'
@@ -65,8 +65,6 @@ export type StalledUpdate = {
   readonly total: number
   /** `web.2 is pending: w1 is drained`; `''` if no task explains the delay. Untrusted text. */
   readonly cause: string
-  /** The same with Docker's own message, for `status --json`. */
-  readonly jsonCause: string
   /** No node accepts the new task, so another attempt would stall too. */
   readonly isUnplaced: boolean
 }
@@ -91,13 +89,11 @@ export const findStalledUpdate = memoizeLast((entry: ClusterService, cluster: Cl
   const waiting = findUpdateSlots(entry).flatMap(findWaitingTasks)
   if (takenAt - since < longestPauseMs(service, waiting)) return null
   const [first] = waiting
-  const plainError = first && (findPendingCause(first.task, cluster) ?? shortenPullError(first.task.error))
   return {
     isRollback: state === 'rollback_started',
     since,
     ...progress,
-    cause: first === undefined ? '' : formatWaitingTask(first, cluster, plainError),
-    jsonCause: first === undefined ? '' : formatWaitingTask(first, cluster),
+    cause: first === undefined ? '' : formatWaitingTask(first, cluster),
     isUnplaced: first?.task.state === 'pending' && first.task.error !== '',
   }
 })
@@ -106,18 +102,15 @@ export const findStalledUpdate = memoizeLast((entry: ClusterService, cluster: Cl
 export const formatNoProgress = ({ since, cause }: StalledUpdate, now: number): string =>
   `no progress for ${formatDockerDuration(now - since)}${cause && `, ${cause}`}`
 
-/**
- * `The update of web has made no progress for 3 days: 1 of 4 tasks replaced`. Without `now`, the duration is left out,
- * so that the text stays the same.
- */
+/** `The update of web has made no progress for 3 days: 1 of 4 tasks replaced`. */
 export function formatStalledUpdate(
   name: string,
   { isRollback, since, renewed, total, cause }: StalledUpdate,
-  now: number | null = null,
+  now: number,
 ): string {
-  const duration = now === null ? '' : ` for ${formatDockerDuration(now - since)}`
+  const duration = formatDockerDuration(now - since)
   const progress = `${renewed} of ${formatCount(total, 'task')} replaced`
-  return `The ${isRollback ? 'rollback' : 'update'} of ${name} has made no progress${duration}: ${progress}${cause && `; ${cause}`}`
+  return `The ${isRollback ? 'rollback' : 'update'} of ${name} has made no progress for ${duration}: ${progress}${cause && `; ${cause}`}`
 }
 
 /** A new task for which the update waits. */
@@ -150,11 +143,8 @@ const PULL_MS = HOUR_MS
 export const findActiveUpdateSettings = ({ settings, update }: Service): UpdateSettings =>
   update?.state.startsWith('rollback') ? settings.rollbackConfig : settings.updateConfig
 
-function formatWaitingTask(
-  { name, task }: WaitingTask,
-  names: Pick<NameLookup, 'nodeById'>,
-  cause = task.error,
-): string {
-  const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, names)}`
-  return `${name} is ${task.state}${where}${task.error === '' ? '' : `: ${cause}`}`
+function formatWaitingTask({ name, task }: WaitingTask, cluster: Cluster): string {
+  const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
+  const cause = task.error && `: ${findPendingCause(task, cluster) ?? shortenPullError(task.error)}`
+  return `${name} is ${task.state}${where}${cause}`
 }

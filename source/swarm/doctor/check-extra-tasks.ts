@@ -5,7 +5,7 @@ import { findIrregularServices, findIrregularSlots } from '../cluster/notable.ts
 import { isUpdateRunning } from '../cluster/update-progress.ts'
 import { findStopBegin } from '../life/task-times.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
-import { type CheckResult, type Explanations, type FindingOf, groupIntoFinding } from './finding.ts'
+import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
 import { type Subjects, slotSubject } from './subject.ts'
 
 /** Finds containers that work although their service does not need them. Swarm does not remove them by itself. */
@@ -65,12 +65,6 @@ const formatTasks = (tasks: readonly Task[], cluster: Cluster): string =>
 
 export const formatNodesOf = (tasks: readonly Task[], cluster: Cluster): string =>
   formatList([...new Set(tasks.map(({ nodeId }) => formatNodeName(nodeId, cluster)))])
-
-/** The wording of `problems` in `status --json`, which never changes. */
-export function formatDuplicateForJson({ subjects }: FindingOf<'duplicate-task'>): string {
-  const [{ name, count, detail }] = subjects
-  return `${name} runs ${count === 2 ? 'twice' : `${count} times`} ${detail}${formatOtherSlots(subjects)}`
-}
 
 const formatOtherSlots = ({ length }: Subjects): string => (length === 1 ? '' : `; ${length} slots in all`)
 

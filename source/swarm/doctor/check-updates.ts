@@ -3,7 +3,6 @@ import type { Cluster, ClusterService } from '../cluster/cluster.ts'
 import { findReplacementBlocker } from '../cluster/down-reason.ts'
 import { findIrregularServices } from '../cluster/notable.ts'
 import { findPendingCause } from '../cluster/pending-tasks.ts'
-import { explainMissingNodes } from '../cluster/placement.ts'
 import { findLastingBlocks, formatStuckTask } from '../cluster/shortage.ts'
 import { judgePauseOutlook } from '../cluster/update-condition.ts'
 import { explainStoppedUpdate, findTaskThatStoppedUpdate } from '../cluster/update-progress.ts'
@@ -71,7 +70,6 @@ function reportBlockedUpdate(entry: ClusterService, cluster: Cluster): readonly 
       severity: 'degraded',
       service: service.name,
       cause: stuckCause ?? findPendingCause(task, cluster) ?? task.error,
-      jsonCause: stuckCause ?? explainMissingNodes(service, cluster.nodeById) ?? task.error,
       ...(stuckCause !== null && { stuck: { task, cause: explainError(task, cluster).cause } }),
     },
   )

@@ -149,7 +149,6 @@ type FindingData =
       readonly kind: 'update-blocked'
       readonly service: string
       readonly cause: string
-      readonly jsonCause: string
       /** Set if a node has accepted the new task, and an error holds it there. `cause`: of that error; `''` if unknown. */
       readonly stuck?: { readonly task: Task; readonly cause: string }
     }

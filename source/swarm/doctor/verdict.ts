@@ -1,17 +1,10 @@
 import { findEngineAddresses } from '../cluster/absent-node.ts'
-import type { Cluster, ClusterNode, ClusterService, Slot } from '../cluster/cluster.ts'
-import { hasTaskStuckOnError, isStuckOnError } from '../cluster/down-reason.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../cluster/cluster.ts'
 import { findNotableNodes } from '../cluster/notable.ts'
 import { findMember } from '../cluster/quorum.ts'
 import { formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
-import { isRecycling } from '../cluster/slot-condition.ts'
-import { findStuckSlots, type StuckSlot } from '../cluster/stuck-slots.ts'
-import { formatFailureReason } from '../cluster/task-end.ts'
-import { formatStalledUpdate } from '../cluster/updates.ts'
-import type { Service } from '../snapshot/service.ts'
-import { formatNodeName } from '../snapshot/task.ts'
+import { findStuckSlots } from '../cluster/stuck-slots.ts'
 import { groupByOwner, listServicesWithFindings } from './broken-objects.ts'
-import { formatDuplicateForJson } from './check-extra-tasks.ts'
 import { explainFinding } from './explain-finding.ts'
 import { type Finding, type FindingKind, SEVERITIES, type Severity } from './finding.ts'
 import { listNodeWarnings, listQuorumWarnings, type WarningKind } from './warnings.ts'
@@ -24,8 +17,6 @@ export type SwarmProblem = {
   readonly object: SwarmProblemObject
   /** One line, without a full stop. Contains names from the cluster: untrusted text. */
   readonly text: string
-  /** The text in `status --json` and in alerts, if scripts match other words than `text`. A new problem needs none. */
-  readonly jsonText?: string
   /** Of all findings that share the line, each once. */
   readonly kinds: readonly ProblemKind[]
   /** Of the finding that `text` describes. Left out for a warning and for the state of a node. */
@@ -97,11 +88,6 @@ const describeFinding = (finding: Finding, { snapshot }: Cluster): ProblemLine =
   kinds: [finding.kind],
   kind: finding.kind,
   text: explainFinding(finding, snapshot.takenAt).text,
-  ...(finding.kind === 'quorum-lost' &&
-    !finding.hasLeader && { jsonText: explainFinding({ ...finding, hasLeader: true }, snapshot.takenAt).text }),
-  ...(finding.kind === 'no-raft-member' && {
-    jsonText: `${finding.subjects[0].name} should be a manager and is no member of the raft`,
-  }),
 })
 
 /** Several findings can be about the same state of a node. They share a line. */
@@ -125,9 +111,9 @@ const listKinds = (findings: readonly Finding[]): readonly FindingKind[] => [
 ]
 
 function describeNodeState(entry: ClusterNode, finding: Finding, cluster: Cluster): Omit<ProblemLine, 'kinds'> {
-  const text = formatNodeTrouble(entry, cluster)
   const isOldEntry = finding.kind === 'manager-down' && finding.vote === 'lost'
-  return isOldEntry ? { ...describeFinding(finding, cluster), jsonText: text } : { severity: finding.severity, text }
+  if (isOldEntry) return describeFinding(finding, cluster)
+  return { severity: finding.severity, text: formatNodeTrouble(entry, cluster) }
 }
 
 const isAboutState = (finding: Finding): boolean =>
@@ -168,75 +154,26 @@ function describeServiceFindings(
   const [first] = shortages
   return [
     ...(first === undefined ? [] : [{ ...describeShortage(entry, first, cluster), kinds: listKinds(shortages) }]),
-    ...findings
-      .filter(finding => !isShortage(finding))
-      .map(finding => ({ ...describeFinding(finding, cluster), ...findJsonText(finding, entry.service) })),
+    ...findings.filter(finding => !isShortage(finding)).map(finding => describeFinding(finding, cluster)),
   ]
 }
 
 const SHORTAGE_KINDS: ReadonlySet<FindingKind> = new Set(['short', 'pending', 'stuck-task'])
 
-function findJsonText(finding: Finding, { name, update }: Service): Pick<SwarmProblem, 'jsonText'> {
-  switch (finding.kind) {
-    case 'update-paused': {
-      const cause = update?.message ? `: ${update.message}` : ''
-      return { jsonText: `The ${finding.isRollback ? 'rollback' : 'update'} of ${name} is paused${cause}` }
-    }
-    case 'update-stalled':
-      return { jsonText: formatStalledUpdate(name, { ...finding, cause: finding.jsonCause }) }
-    case 'update-blocked':
-      return { jsonText: `The update of ${name} waits: ${finding.jsonCause}` }
-    case 'duplicate-task':
-      return { jsonText: formatDuplicateForJson(finding) }
-    case 'crash-loop':
-      return { jsonText: `${name} keeps failing: ${formatFailureReason(finding.end)}` }
-    default:
-      return {}
-  }
-}
-
 /** A job is not below its target while all its tasks are starting, although one of them may be stuck. */
 function describeShortage(entry: ClusterService, finding: Finding, cluster: Cluster): Omit<ProblemLine, 'kinds'> {
   const { severity, phase } = finding
-  const { service, kind, running, unreported, desired } = entry
   const [stuck] = findStuckSlots(entry, cluster.snapshot.takenAt)
   const cause = stuck === undefined ? formatShortageCause(entry, cluster) : formatStuckTask(stuck, cluster)
-  const jsonCause = formatJsonCause(entry, stuck, cluster)
-  const counts = running + unreported === 0 ? `has nothing running, ${desired} wanted` : `runs ${running} of ${desired}`
   return {
     severity,
     kind: finding.kind,
-    text: formatShortage(service.name, {
+    text: formatShortage(entry.service.name, {
       ...entry,
       cause,
       lastTask: finding.kind === 'short' ? finding.lastTask : null,
       isStarting: phase === 'starting',
     }),
-    jsonText: `${kind === 'job' ? `Job ${service.name} does not get on` : `${service.name} ${counts}`}${jsonCause && `: ${jsonCause}`}`,
     ...(phase === 'starting' && { isStarting: true }),
   }
-}
-
-/** The cause in the wording of `problems` in `status --json`, which never changes. It lacks an error that holds a task. */
-function formatJsonCause(entry: ClusterService, stuck: StuckSlot | undefined, cluster: Cluster): string {
-  const { kind, slots, isBelowTarget } = entry
-  const ofSlots = isBelowTarget ? formatJsonSlotCause(slots, cluster) : ''
-  const namesStartupState = !isBelowTarget || (kind !== 'server' && hasTaskStuckOnError(entry))
-  if (ofSlots !== '' || !namesStartupState) return ofSlots
-  if (stuck === undefined) return formatShortageCause(entry, cluster)
-  return formatStuckTask({ ...stuck, downReason: { ...stuck.downReason, error: '' } }, cluster)
-}
-
-function formatJsonSlotCause(slots: readonly Slot[], cluster: Pick<Cluster, 'nodeById'>): string {
-  for (const slot of slots) {
-    const { downReason } = slot
-    if (downReason === null || isStuckOnError(downReason)) continue
-    if (isRecycling(slot)) return 'exit code 0'
-    if (downReason.kind === 'on-down-node') return `${formatNodeName(downReason.nodeId, cluster)} is down`
-    if (downReason.kind === 'unreported') return `${formatNodeName(downReason.nodeId, cluster)} does not report`
-    if ('error' in downReason && downReason.error !== '') return downReason.error
-    if (downReason.kind === 'ended' && downReason.isLastRun) return formatFailureReason(downReason)
-    if (downReason.kind === 'failing' && downReason.exitCode === 0) return formatFailureReason(downReason)
-  }
-  return ''
 }

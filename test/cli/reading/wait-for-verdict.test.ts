@@ -292,5 +292,5 @@ test('after waiting in vain, status names no leader, and gives the age of its ta
   const { quorum, nodes, ageSeconds, time, problems } = JSON.parse(output.end())
   assert.deepEqual([quorum.leader, nodes[0].managerStatus, ageSeconds], [null, 'reachable', seconds])
   assert.equal(Date.parse(time), status.verdict.now - seconds * 1000)
-  assert.equal(problems[1].text, 'The leader reaches 1 of 3 managers, and 2 are needed')
+  assert.equal(problems[1].text, 'The last leader reached 1 of 3 managers, and 2 are needed')
 })

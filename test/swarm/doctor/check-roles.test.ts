@@ -2,9 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { diagnosisOf } from '../../../source/dashboard/screens/doctor/diagnosis.ts'
-import { createProblemReport } from '../../../source/swarm/status-report.ts'
 import { apiInfo, apiManager, NOW } from '../../helpers/builders/api.ts'
-import { clusterOf, problemsIn, reportAdvice, verdictOf } from '../../helpers/builders/cluster.ts'
+import { clusterOf, reportAdvice, verdictOf } from '../../helpers/builders/cluster.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
 import { checkAdvice } from '../../helpers/operations/check-advice.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
@@ -26,16 +25,6 @@ for (const [kind, build] of [
     checkAdvice(kind, old)
   })
 }
-
-test('the text in status --json is the same before and after that minute', () => {
-  for (const updatedAgoMs of [0, MINUTE_MS]) {
-    const problems = problemsIn(clusterOf(withTwoManagers(promoted({ updatedAgoMs })))).map(createProblemReport)
-    assert.deepEqual(
-      problems.filter(({ object }) => object === 'node m3').map(({ text }) => text),
-      ['m3 should be a manager and is no member of the raft'],
-    )
-  }
-})
 
 test('the dashboard counts the minute although each attempt to join updates the node', () => {
   const app = appWith(withTwoManagers(promoted({ updatedAgoMs: 0 })))

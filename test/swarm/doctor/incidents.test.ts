@@ -133,8 +133,6 @@ describe('a task too many', () => {
   test('is a problem after two minutes beside another running task, and no move', () => {
     assert.deepEqual(textsOf(twiceFor(119 * SECOND_MS)), [])
     assert.deepEqual(textsOf(twiceFor(120 * SECOND_MS)), ['mailer.1 has 2 running tasks on w2 and w1 (tasks new, old)'])
-    const [problem] = problemsIn(clusterOf(twiceFor(HOUR_MS)))
-    assert.equal(problem.jsonText, 'mailer.1 runs twice on w2 and w1 (tasks new, old)')
     assert.match(screenOf(twiceFor(HOUR_MS)), /2 tasks run/)
     assert.doesNotMatch(screenOf(twiceFor(HOUR_MS)), /moved|◆/)
     checkAdvice('a slot runs twice', clusterOf(twiceFor(HOUR_MS)))

@@ -134,11 +134,11 @@ describe('a start-first update without room', () => {
     assert.match(await seen.report(), /degraded, .* not ended: `The update of web waits/)
   })
 
-  test("keeps Docker's sentence in the problems of the JSON, also when it has stalled", context => {
+  test('has the same cause in the problems of the JSON, also when it has stalled', context => {
     const seen = start(context)
-    assert.match(seen.json().problems[0].text, /^The update of web waits: no suitable node \(max replicas/)
+    assert.match(seen.json().problems[0].text, /^The update of web waits: the limit of 1 replica per node/)
     seen.pass(30 * 60, 60)
-    assert.match(seen.json().problems[0].text, /no progress.*pending: no suitable node \(max replicas/)
+    assert.match(seen.json().problems[0].text, /no progress.*pending: the limit of 1 replica per node/)
     assert.doesNotMatch(seen.status().text, /no suitable node/)
   })
 
@@ -403,7 +403,7 @@ describe('constraints that leave no node', () => {
   test("replace the scheduler's count", context => {
     const seen = watch(context, serviceSpec('db', { constraints })).pass(5)
     assert.match(seen.screen(), /✗ db .* no node meets node.labels.edge == true/)
-    assert.match(seen.json().problems[0].text, /^db has nothing running, 1 wanted: no suitable node \(scheduling/)
+    assert.equal(seen.json().problems[0].text, 'db: 0 of 1 running; no node meets node.labels.edge == true')
   })
 
   test('are named together if each one is met somewhere', context => {

@@ -38,23 +38,24 @@ function create(context: TestContext, change = spec => spec): Onlookers {
 const listJsonTexts = (seen: Onlookers) =>
   seen.json().problems.flatMap(({ object, text }) => (object === 'service api' ? text : []))
 
-describe('the texts that scripts match', () => {
-  test('have no cause for a stuck server', context => {
+describe('the JSON of status, and the text and the line of an alert', () => {
+  test('have the cause of a stuck server', context => {
     const seen = deploy(context).pass(70, 5)
-    assert.deepEqual(listJsonTexts(seen), ['api has nothing running, 1 wanted'])
-    assert.equal(seen.notices[0].alert.text, 'api has nothing running, 1 wanted')
-    assert.deepEqual(listJsonTexts(deploy(context, { replicas: 3 }).pass(700, 100)), ['api runs 2 of 3'])
+    const [text] = listJsonTexts(seen)
+    assert.ok(text.startsWith(`api: 0 of 1 running; ${STUCK}`), text)
+    assert.equal(seen.notices[0].alert.text, text)
+    assert.ok(seen.notices[0].line.endsWith(` begin critical: ${text}`))
   })
 
-  test('have only the state for a stuck job', context => {
+  test('have the cause of a stuck job', context => {
     const seen = create(context, spec => ({ ...spec, Mode: { ReplicatedJob: {} } })).pass(700, 100)
-    assert.deepEqual(listJsonTexts(seen), ['Job api does not get on: api.0 is still Preparing on node1'])
+    assert.ok(listJsonTexts(seen)[0].startsWith(`Job api is stuck: api.0 is still Preparing on node1: ${CAUSE}`))
   })
 
-  test('have the whole error of a rejected pull', context => {
+  test('have the short error of a rejected pull', context => {
     const seen = start(context, { isMissing: true })
     seen.swarm.create(serviceSpec('api', { image: NEW }))
-    const text = `api has nothing running, 1 wanted: failed to resolve reference "${NEW}": ${NEW}: not found`
+    const text = `api: 0 of 1 running; can't pull: not found: ${NEW}`
     assert.deepEqual(listJsonTexts(seen.pass(40, 5)), [text])
     assert.equal(seen.notices[0].alert.text, text)
   })

@@ -178,7 +178,7 @@ test('a drained node that still runs tasks', () => {
   assert.deepEqual(problemsOf({ nodes, tasks: [stopping] }), ['healthy', 'advice: w1 is drained and still runs 1 task'])
 })
 
-test('a task that stays in a startup state is named as the cause, also for a job; the JSON text does not change', () => {
+test('a task that stays in a startup state is named as the cause, also for a job', () => {
   const task = (overrides: Partial<Parameters<typeof apiTask>[0]>) =>
     apiTask({ service: 'api', slot: 1, createdAgoMs: 2 * 3_600_000, ...overrides })
   const textsOf = (
@@ -193,18 +193,16 @@ test('a task that stays in a startup state is named as the cause, also for a job
       }),
     )
       .filter(({ object }) => object.kind === 'service')
-      .map(({ text, jsonText }) => [text, jsonText])
+      .map(({ text }) => text)
   assert.deepEqual(textsOf({}, { state: 'new' }), [
-    ['api: 0 of 1 running; api.1 is still New: no network address or port yet', 'api has nothing running, 1 wanted'],
+    'api: 0 of 1 running; api.1 is still New: no network address or port yet',
   ])
   const job = { mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } }
   const stuck = 'api.1 is still Assigned: w1 has not accepted it'
-  assert.deepEqual(textsOf(job, { state: 'assigned', desired: 'complete', node: 'w1' }), [
-    [`Job api is stuck: ${stuck}`, `Job api does not get on: ${stuck}`],
-  ])
+  assert.deepEqual(textsOf(job, { state: 'assigned', desired: 'complete', node: 'w1' }), [`Job api is stuck: ${stuck}`])
 })
 
-test('the cause of a shortage contains the state, the exit code and the node; the JSON text does not change', () => {
+test('the cause of a shortage contains the state, the exit code and the node', () => {
   const textOf = (overrides: Partial<Parameters<typeof apiTask>[0]>) => {
     const found = problemsIn(
       clusterOf({
@@ -213,34 +211,28 @@ test('the cause of a shortage contains the state, the exit code and the node; th
         tasks: [apiTask({ service: 'api', slot: 1, createdAgoMs: 2 * MINUTE_MS, ...overrides })],
       }),
     )
-    const { text, jsonText } = found.find(({ object }) => object.kind === 'service') ?? {}
-    return [text?.replace('api: 0 of 1 running', ''), jsonText?.replace('api has nothing running, 1 wanted', '')]
+    const { text } = found.find(({ object }) => object.kind === 'service') ?? {}
+    return text?.replace('api: 0 of 1 running', '')
   }
   const ended = { node: 'w1', desired: 'shutdown' } as const
   const error = 'task: non-zero exit (137)'
-  assert.deepEqual(textOf({ ...ended, state: 'complete', exitCode: 0 }), [
-    '; api.1 is not restarted: Complete, exit code 0',
-    '',
-  ])
-  assert.deepEqual(textOf({ ...ended, state: 'failed', exitCode: 137, error }), [
+  assert.equal(textOf({ ...ended, state: 'complete', exitCode: 0 }), '; api.1 is not restarted: Complete, exit code 0')
+  assert.equal(
+    textOf({ ...ended, state: 'failed', exitCode: 137, error }),
     `; api.1 is not restarted: Failed, ${error}, killed (SIGKILL), often out of memory`,
-    `: ${error}`,
-  ])
-  assert.deepEqual(textOf({ ...ended, state: 'rejected', error: 'No such image: web:9' }), [
+  )
+  assert.equal(
+    textOf({ ...ended, state: 'rejected', error: 'No such image: web:9' }),
     '; api.1 is not restarted: Rejected, No such image: web:9',
-    ': No such image: web:9',
-  ])
-  assert.deepEqual(textOf({ node: 'w1', state: 'preparing' }), ['; api.1 is still Preparing on w1', ''])
-  assert.deepEqual(textOf({ node: 'w1', state: 'preparing', createdAgoMs: 5_000 }), ['', ''])
-  assert.deepEqual(textOf({ node: 'w1', state: 'ready', desired: 'ready' }), [
+  )
+  assert.equal(textOf({ node: 'w1', state: 'preparing' }), '; api.1 is still Preparing on w1')
+  assert.equal(textOf({ node: 'w1', state: 'preparing', createdAgoMs: 5_000 }), '')
+  assert.equal(
+    textOf({ node: 'w1', state: 'ready', desired: 'ready' }),
     '; api.1 waits to start on w1: restart delay, or the old task is still stopping',
-    '',
-  ])
-  assert.deepEqual(textOf({ state: 'pending' }), ['; no node has been chosen yet', ''])
-  assert.deepEqual(textOf({ node: 'gone' }), [
-    `; ${nodeIdOf('gone')} is no longer in the swarm`,
-    `: ${nodeIdOf('gone')} is down`,
-  ])
+  )
+  assert.equal(textOf({ state: 'pending' }), '; no node has been chosen yet')
+  assert.equal(textOf({ node: 'gone' }), `; ${nodeIdOf('gone')} is no longer in the swarm`)
 })
 
 test('an error takes precedence over a slow task', () => {

@@ -18,7 +18,7 @@ export type Alert = {
   readonly object: string
   readonly kinds: readonly ProblemKind[]
   readonly text: string
-  /** One line for a person. Unlike `text`, its words may change. */
+  /** One line for a person, with the swarm and the effects. */
   readonly summary: string
   /** ISO 8601, as are all times. */
   readonly since: string
@@ -32,7 +32,7 @@ export type DescribedChange = {
   readonly alert: Alert
   /** The ID of the alert about the node that a service waits for. */
   readonly causeId: string | null
-  /** `2026-11-21T12:01:35.000Z end critical after 95 s: api has nothing running, 3 wanted`. */
+  /** `2026-11-21T12:01:35.000Z end critical after 95 s: api: 0 of 3 running`. */
   readonly line: string
 }
 

@@ -22,7 +22,7 @@ import {
   type SwarmProblem,
   type SwarmProblemObject,
 } from '../../../swarm/doctor/verdict.ts'
-import { createNoLeaderProblem, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
+import { createNoLeaderProblem, explainNeededManagers, formatProblemObject } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
 import { joinSummary, listAbsentManagers, listFailureClues, listNodeEffects, listServiceClauses } from './summary.ts'
 import { followCrashLoops, isNormalStart, isOnlyRecycling } from './unsettled-services.ts'
@@ -109,9 +109,9 @@ function findProblems(
       key,
       severity,
       subject,
-      object: createProblemReport(worst).object,
+      object: formatProblemObject(subject),
       kinds: [...new Set(all.flatMap(({ kinds }) => kinds))],
-      text: joinClauses(...all.map(problem => createProblemReport(problem).text), maintenance),
+      text: joinClauses(...all.map(({ text }) => text), maintenance),
       summary: joinSummary(maintenance, ...listSummaryClauses(all, state, blockers, cluster)),
       minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
       ...(entry !== undefined && hasTaskStuckOnError(entry) && { hasTaskStuckOnError: true }),

@@ -12,7 +12,7 @@ export type OpenProblem = {
   readonly object: string
   readonly kinds: readonly ProblemKind[]
   readonly text: string
-  /** The effect and the cause in the dashboard's words. */
+  /** The text with its effects and further clues. */
   readonly summary: string
   /** Left out for missing data. */
   readonly subject?: SwarmProblemObject

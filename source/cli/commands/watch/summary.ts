@@ -1,4 +1,4 @@
-/* The parts of an alert's `summary`, which is for people. Unlike its `text`, their wording may change. All are untrusted. */
+/* The parts of an alert's `summary`, which is for people. All are untrusted. */
 
 import { formatClause, formatNames } from '../../../basics/name-lists.ts'
 import { listKnownManagers, mayVote } from '../../../dashboard/state/manager-states.ts'
@@ -40,7 +40,7 @@ export const joinSummary = (...clauses: readonly (string | null)[]): string =>
     .filter(clause => clause !== null)
     .reduce((summary, clause) => `${summary}${/^[A-Z]/.test(clause) ? '.' : ';'} ${clause}`)
 
-/** The problems of a service in the dashboard's words, with a cause for a normal start, and no error twice. */
+/** The problems of a service, with a cause for a normal start, and no error twice. */
 export function listServiceClauses(problems: readonly SwarmProblem[], entry: ClusterService): readonly string[] {
   const operation = entry.service.update?.state.startsWith('rollback') ? 'rollback' : 'update'
   return problems.flatMap(({ kind, text, isStarting }, index) => {

@@ -8,7 +8,7 @@ const NOON = Date.UTC(2026, 10, 21, 12)
 const source = { kind: 'engine', name: 'unix:///var/run/docker.sock' } as const
 
 function describe(
-  { text = 'api has nothing running, 3 wanted', ...change }: Partial<ProblemChange> & { text?: string } = {},
+  { text = 'api: 0 of 3 running', ...change }: Partial<ProblemChange> & { text?: string } = {},
   settings = { source, hosts: [source.name] },
 ) {
   const problem = {
@@ -32,8 +32,8 @@ test('an alert has these fields', () => {
     severity: 'critical',
     object: 'service api',
     kinds: ['short'],
-    text: 'api has nothing running, 3 wanted',
-    summary: 'critical [swarm m1] api has nothing running, 3 wanted',
+    text: 'api: 0 of 3 running',
+    summary: 'critical [swarm m1] api: 0 of 3 running',
     since: '2026-11-21T12:00:00.000Z',
     time: '2026-11-21T12:00:30.400Z',
     durationSeconds: 30,
@@ -42,8 +42,8 @@ test('an alert has these fields', () => {
 })
 
 test('passwords in an alert are masked as in a recording, and the text is short enough for an environment variable', () => {
-  const { text } = alertOf({ text: 'api runs 2 of 3: can not pull https://ops:tiger@registry.example.com/api' })
-  assert.ok(text.startsWith('api runs 2 of 3: can not pull ') && !text.includes('tiger'), text)
+  const { text } = alertOf({ text: 'api: 2 of 3 running; can not pull https://ops:tiger@registry.example.com/api' })
+  assert.ok(text.startsWith('api: 2 of 3 running; can not pull ') && !text.includes('tiger'), text)
   assert.equal(alertOf({ text: 'x'.repeat(200_000) }).text.length, 2000)
 })
 
@@ -51,8 +51,8 @@ test('the log has one line for each alert', () => {
   assert.deepEqual(
     [describe().line, describe({ event: 'end', lastedMs: 300_000 }).line],
     [
-      '2026-11-21T12:00:30.400Z begin critical: api has nothing running, 3 wanted',
-      '2026-11-21T12:00:30.400Z end critical after 5 min: api has nothing running, 3 wanted',
+      '2026-11-21T12:00:30.400Z begin critical: api: 0 of 3 running',
+      '2026-11-21T12:00:30.400Z end critical after 5 min: api: 0 of 3 running',
     ],
   )
 })

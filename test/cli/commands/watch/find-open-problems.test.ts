@@ -65,8 +65,8 @@ test('a service below its target is one problem, even if its task count changes'
   read(20, apiWith(1))
   read(40)
   assert.deepEqual(changes, [
-    '31 begin degraded service api: api runs 1 of 3',
-    '71 end degraded service api: api runs 1 of 3',
+    '31 begin degraded service api: api: 1 of 3 running; no node has been chosen yet',
+    '71 end degraded service api: api: 1 of 3 running; no node has been chosen yet',
   ])
 })
 
@@ -74,7 +74,7 @@ test('all problems of an object are one', () => {
   const { changes, kinds, read } = watch()
   read(31, apiWith(2, { State: 'paused', StartedAt: timeAgo(MINUTE_MS), Message: 'update paused' }))
   assert.deepEqual(changes, [
-    '31 begin degraded service api: api runs 2 of 3; The update of api is paused: update paused',
+    '31 begin degraded service api: api: 2 of 3 running; The update of api is paused: update paused',
   ])
   assert.deepEqual(kinds, ['short update-paused'])
 })
@@ -85,7 +85,7 @@ test('an update that replaces tasks is not reported until a task has an error', 
   read(100, apiWith(2, update))
   assert.deepEqual(changes, [])
   read(31, apiWith(2, update, 'no suitable node'))
-  assert.deepEqual(changes, ['131 begin degraded service api: api runs 2 of 3: no suitable node'])
+  assert.deepEqual(changes, ['131 begin degraded service api: api: 2 of 3 running; no suitable node'])
 })
 
 test('tips are not reported', () => {
@@ -258,7 +258,9 @@ for (const [pauseMs, second] of [
     read(20, apiWith(2))
     app.pause(pauseMs)
     read(40, apiWith(2))
-    assert.deepEqual(changes, [`${second} begin degraded service api: api runs 2 of 3`])
+    assert.deepEqual(changes, [
+      `${second} begin degraded service api: api: 2 of 3 running; no node has been chosen yet`,
+    ])
   })
 }
 

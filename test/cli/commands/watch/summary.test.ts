@@ -28,7 +28,7 @@ test('a dead node comes first, its services have the cause of the dashboard, and
   ])
   const [node, auth] = seen.notices
   assert.equal(auth.causeId, node.alert.id)
-  assert.match(auth.alert.text, /^auth has nothing running, 1 wanted: no suitable node/)
+  assert.ok(auth.alert.summary.endsWith(`] ${auth.alert.text}`))
 })
 
 const NO_TOLERANCE = "If one more manager fails, you can't change the swarm"
@@ -66,8 +66,7 @@ test('a paused update has its cause, although Swarm has deleted the task that pa
   assert.deepEqual(listSummaries(seen), [
     'degraded [swarm node1] The update of web is paused: web.1 rejected on node1: No such image: web:2',
   ])
-  const { text } = seen.notices[0].alert
-  const [, taskId] = /^The update of web is paused: update paused due to .* of task (\w+)$/.exec(text)
+  const [, taskId] = /^update paused due to .* of task (\w+)$/.exec(seen.swarm.services()[0].UpdateStatus.Message)
   assert.ok(seen.swarm.tasks().every(({ ID }) => ID !== taskId))
 })
 
@@ -82,7 +81,6 @@ test('an update that leaves no task running does not read like a crash', context
   assert.deepEqual(listSummaries(seen), [
     'critical [swarm node1] web: 0 of 1 running; web.1 is still Starting on node1; an update is replacing its task',
   ])
-  assert.equal(seen.notices[0].alert.text, 'web has nothing running, 1 wanted')
 })
 
 test('an update whose task fails is not called a replacement', context => {
@@ -132,7 +130,6 @@ test('an update that a drain has paused names the drain', context => {
     listSummaries(seen.pass(60, 5)).join(),
     /The update of web is paused: the drain of node4 stopped web\.\d$/,
   )
-  assert.match(seen.notices[0].alert.text, /^The update of web is paused: update paused due to /)
 })
 
 test('a drain long after the pause is not named', context => {
