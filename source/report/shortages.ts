@@ -7,9 +7,8 @@ import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/c
 import { SLOW_STARTUP_MS } from '../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../swarm/cluster/replacement.ts'
 import { hasRecycledItself } from '../swarm/cluster/service-kind.ts'
-import { formatShortage, formatShortageCause } from '../swarm/cluster/shortage.ts'
+import { explainEndByNode, formatShortage, formatShortageCause } from '../swarm/cluster/shortage.ts'
 import { judgeSlot } from '../swarm/cluster/slot-condition.ts'
-import { formatRestarted } from '../swarm/cluster/task-end.ts'
 import { isUpdateRunning } from '../swarm/cluster/update-progress.ts'
 import { rateShortage } from '../swarm/doctor/finding.ts'
 import { mayHaveEndedWithEngine } from '../swarm/life/outcome.ts'
@@ -17,7 +16,7 @@ import { findLossTime } from '../swarm/life/task-life.ts'
 import { MISSED_HEARTBEATS_MS } from '../swarm/life/task-times.ts'
 import { isLive } from '../swarm/rules/task-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
-import { formatNodeName, type Task } from '../swarm/snapshot/task.ts'
+import type { Task } from '../swarm/snapshot/task.ts'
 import { formatMarkdownTable } from '../text/tables.ts'
 import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
 import {
@@ -189,13 +188,9 @@ function findLastEnd(
 function explainEnd(task: Task | undefined, service: Service, cluster: ComparableCluster): string {
   const update = isUpdateRunning(service) ? 'an update replaces its tasks' : ''
   if (task === undefined) return update
-  const name = formatNodeName(task.nodeId, cluster)
-  const node = cluster.nodeById.get(task.nodeId)?.node
-  if (node === undefined) return `${name} was removed`
-  if (task.lostWith === 'engine') return `the engine of ${name} ${formatRestarted(task)}`
-  if (node.state === 'down') return `${name} is down`
-  if (hasRecycledItself(task)) return 'its task exits with 0 and is restarted'
-  return node.availability === 'drain' ? `${name} is drained` : update
+  return (
+    explainEndByNode(task, cluster) || (hasRecycledItself(task) ? 'its task exits with 0 and is restarted' : update)
+  )
 }
 
 function endShortage(history: ShortageHistory, at: number): void {

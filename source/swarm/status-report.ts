@@ -203,10 +203,10 @@ function createServiceReport(entry: ClusterService, update: UpdateState | null):
 
 const createProblemReport = ({ severity, object, kinds, text }: SwarmProblem): ProblemReport => ({
   severity,
-  object: formatProblemObject(object),
+  object: formatKindAndName(object),
   kinds,
   text,
 })
 
-export const formatProblemObject = (object: SwarmProblemObject): string =>
+export const formatKindAndName = (object: SwarmProblemObject): string =>
   'name' in object ? `${object.kind} ${object.name}` : object.kind

@@ -4,13 +4,13 @@ import type { EngineConnection } from '../../dashboard/entry-points/connect.ts'
 import { withPolling, withSwarm } from '../../dashboard/state/change-state.ts'
 import { findReadingSource, haveAllHostsFailed } from '../../dashboard/state/hosts.ts'
 import {
-  isLeaderUncertain,
   judgeLeaderlessPhase,
   judgeMajority,
   MAX_ELECTION_MS,
   MAX_STEP_DOWN_MS,
   measureLeaderlessMs,
 } from '../../dashboard/state/lost-quorum.ts'
+import { isLeaderUncertain } from '../../dashboard/state/manager-states.ts'
 import type { State } from '../../dashboard/state/state.ts'
 import type { Engine } from '../../engine/engine.ts'
 import { printMessage } from '../../process/messages.ts'

@@ -51,17 +51,15 @@ export const MAX_ELECTION_MS = 90_000
  * the engine may only be slow.
  */
 export function judgeLeaderlessPhase(state: State): LeaderlessTime['phase'] {
-  const managers = countManagers(state)
-  const majority = judgeMajority({ managers, leaderlessMs: measureLeaderlessMs(state) })
-  const isReported = managers !== null || (state.swarm.polling.leaderless?.reportedAtMs ?? null) !== null
-  return majority === 'lost' && isReported ? 'no-quorum' : 'election'
+  const isReported = countManagers(state) !== null || (state.swarm.polling.leaderless?.reportedAtMs ?? null) !== null
+  return findMajority(state) === 'lost' && isReported ? 'no-quorum' : 'election'
 }
 
 /** Whether the swarm has no leader, or one without a majority, and the machines of the managers do not rule out a loss. */
-export function mayHaveLostQuorum(state: State): boolean {
-  const majority = judgeMajority({ managers: countManagers(state), leaderlessMs: measureLeaderlessMs(state) })
-  return lacksLeader(state) && majority !== 'up'
-}
+export const mayHaveLostQuorum = (state: State): boolean => lacksLeader(state) && findMajority(state) !== 'up'
+
+export const findMajority = (state: State): Majority =>
+  judgeMajority({ managers: countManagers(state), leaderlessMs: measureLeaderlessMs(state) })
 
 /** A leader that has lost its majority still answers for up to 20 s, but can change nothing. */
 export const lacksLeader = ({ swarm: { polling, reading } }: State): boolean =>
@@ -82,16 +80,6 @@ const USUAL_ELECTION_MS = 20_000
 export function isEngineHanging(state: State): boolean {
   const { leaderless } = state.swarm.polling
   return leaderless !== null && leaderless.durationMs - (leaderless.reportedAtMs ?? 0) >= MAX_ELECTION_MS
-}
-
-/**
- * Whether the leader reaches no majority, but may only be cut off itself. The other managers then elect a new leader, and
- * the old one steps down within 20 s.
- */
-export function isLeaderUncertain(state: State): boolean {
-  const quorum = state.swarm.reading?.cluster.quorum
-  if (quorum === undefined || quorum.members.length === 0 || quorum.hasQuorum) return false
-  return judgeMajority({ managers: countManagers(state), leaderlessMs: measureLeaderlessMs(state) }) !== 'lost'
 }
 
 /** How long the swarm has had no leader, by the swarm's clock. */

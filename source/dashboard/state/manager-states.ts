@@ -1,9 +1,16 @@
 import type { Quorum, QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { withoutLeader } from '../../swarm/cluster/quorum.ts'
 import { majorityOf } from '../../swarm/rules/quorum.ts'
+import { displayNow, measureDisplayMs } from './clock.ts'
 import { findManagerOfHost } from './hosts.ts'
 import { isStale } from './last-known.ts'
-import { findManagerMachines, listLockedManagers, type ManagerMachine } from './lost-quorum.ts'
+import {
+  findMajority,
+  findManagerMachines,
+  listLockedManagers,
+  MAX_STEP_DOWN_MS,
+  type ManagerMachine,
+} from './lost-quorum.ts'
 import type { State } from './state.ts'
 
 /**
@@ -44,6 +51,32 @@ export function isMajorityMissing(state: State): boolean {
   }
   const count = link.kind === 'no-leader' ? (link.problem?.managers?.length ?? 0) : 0
   return count > 0 && count - listLockedManagers(state).length < majorityOf(count)
+}
+
+/**
+ * Whether the majority is missing, and the managers that were just lost are none either, as when another one was off
+ * before. Then no side can elect a leader. A leader that is cut off steps down within 20 s, and marks no node as Down.
+ */
+export function isElectionImpossible(state: State): boolean {
+  const { reading, statusTimes } = state.swarm
+  if (reading === null || !isMajorityMissing(state)) return false
+  const readAt = displayNow(state) - measureDisplayMs(state, reading.receivedAt)
+  const wasLostEarlier = ({ nodeId, canVote }: KnownManager): boolean => {
+    const { state: nodeState, reachabilitySince = readAt } = statusTimes.nodes[nodeId] ?? {}
+    return !canVote && (nodeState === 'down' || readAt - reachabilitySince > MAX_STEP_DOWN_MS)
+  }
+  const justLost = listKnownManagers(state).filter(manager => !mayVote(manager) && !wasLostEarlier(manager))
+  return justLost.length < reading.cluster.quorum.majority
+}
+
+/**
+ * Whether the leader reaches no majority, but may only be cut off itself. The other managers then elect a new leader, and
+ * the old one steps down within 20 s.
+ */
+export function isLeaderUncertain(state: State): boolean {
+  const quorum = state.swarm.reading?.cluster.quorum
+  if (quorum === undefined || quorum.members.length === 0 || quorum.hasQuorum) return false
+  return findMajority(state) !== 'lost' && !isElectionImpossible(state)
 }
 
 /** The recovery needs a manager that runs. */

@@ -1,3 +1,4 @@
+import { parseGoBoolean } from '../../basics/amounts.ts'
 import { parseTime } from '../../basics/durations.ts'
 import { LOCK_LABEL } from '../../operations/maintenance/lock.ts'
 import { COPY_LABEL } from '../../swarm/api/simulation.ts'
@@ -47,6 +48,9 @@ export function replaceLabelValue(names: NameReplacer, key: string, value: strin
       return String(readKeptReplicas({ [key]: value }) ?? '')
     case LOCK_LABEL:
       return replaceLock(names, value)
+    case CRON_LABEL:
+    case PROXY_LABEL:
+      return parseGoBoolean(value) === null ? replaceOtherValue(names, value) : value
     case 'swarmtop.simulation':
       return 'simulation'
     default:

@@ -1,3 +1,4 @@
+import { parseGoBoolean } from '../../basics/amounts.ts'
 import { getField } from '../../basics/objects.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { MIN_TIMER_DELAY_MS } from '../life/outcome.ts'
@@ -24,7 +25,7 @@ export function findServiceKind(service: Service, tasks: readonly TaskDates[], n
   const declared = getField(service.labels, KEEPS_RUNNING_LABEL)?.toLowerCase()
   if (declared === 'true') return 'server'
   const isRestarted = service.restartCondition === 'any'
-  if (!isRestarted && getField(service.labels, CRON_LABEL)?.toLowerCase() === 'true') return 'cron'
+  if (!isRestarted && isEnabled(service, CRON_LABEL)) return 'cron'
   if (declared === 'false') return isRestarted ? 'timer' : 'one-shot'
   if (hasSpecOfServer(service)) return 'server'
   if (isRestarted) return hasRunAsTimer(service, tasks, now) ? 'timer' : 'server'
@@ -37,14 +38,17 @@ export const KEEPS_RUNNING_LABEL = 'swarmtop.keeps-running'
 export const CRON_LABEL = 'swarm.cronjob.enable'
 export const PROXY_LABEL = 'traefik.enable'
 
+const isEnabled = ({ labels }: Service, label: string): boolean =>
+  parseGoBoolean(getField(labels, label) ?? '') === true
+
 /** Whether the spec alone shows that the service is meant to keep running, whatever its tasks do. */
 export const isAlwaysServer = (service: Service): boolean =>
   findServiceKind(service, [{ state: 'complete', createdAt: 0, stateAt: 0 }], 0) === 'server'
 
 /** Ports, a route of a proxy, a health check and replicas are of no use for a program that ends. */
 function hasSpecOfServer(service: Service): boolean {
-  const { ports, labels, mode } = service
-  const isRouted = getField(labels, PROXY_LABEL)?.toLowerCase() === 'true'
+  const { ports, mode } = service
+  const isRouted = isEnabled(service, PROXY_LABEL)
   return ports.length > 0 || isRouted || hasHealthCheck(service) || (mode.kind === 'replicated' && mode.replicas > 1)
 }
 
@@ -63,10 +67,18 @@ function hasRunAsTimer({ settings }: Service, tasks: readonly TaskDates[], now: 
 }
 
 /** Many servers have `on-failure`, but hardly any has `none`. With `none`, a completed task may have any lifetime. */
-function hasRunOnce({ restartCondition }: Service, tasks: readonly TaskDates[], now: number): boolean {
-  if (restartCondition !== 'none') return hasOnlyShortRuns(tasks, HOUR_MS, now)
+function hasRunOnce({ restartCondition, mode }: Service, tasks: readonly TaskDates[], now: number): boolean {
+  if (restartCondition !== 'none')
+    return hasOnlyShortRuns(tasks, HOUR_MS, now) && !(mode.kind === 'global' && keepsRunningOnMostNodes(tasks, now))
   const times = tasks.map(task => (task.state === 'complete' ? { ...task, stateAt: task.createdAt } : task))
   return hasOnlyShortRuns(times, DAY_MS, now)
+}
+
+/** Whether the completed tasks are the exception: more tasks still run, and have run much longer. One may only be slow. */
+function keepsRunningOnMostNodes(tasks: readonly TaskDates[], now: number): boolean {
+  const { complete = [], running = [] } = Object.groupBy(tasks, ({ state }) => state)
+  const longestMs = complete.reduce((ms, { createdAt, stateAt }) => Math.max(ms, stateAt - createdAt), 0)
+  return running.filter(({ createdAt }) => now - createdAt >= longestMs + 10 * MINUTE_MS).length > complete.length
 }
 
 /**

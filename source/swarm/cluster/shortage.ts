@@ -2,10 +2,12 @@ import { sum } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { capitalise } from '../../basics/text.ts'
+import { MAX_REPORT_DELAY_MS } from '../life/node-times.ts'
 import { MAX_STOP_WAIT_MS } from '../life/task-times.ts'
+import { isTerminal } from '../rules/task-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
-import type { Cluster, ClusterService, ComparableCluster, DownReason, Slot } from './cluster.ts'
+import type { Cluster, ClusterService, ComparableCluster, DownReason, NodeIndex, Slot } from './cluster.ts'
 import {
   findCurrentDownReason,
   findReplacementBlocker,
@@ -18,7 +20,7 @@ import { isAwaitingRetry } from './jobs.ts'
 import { findPendingCause } from './pending-tasks.ts'
 import { isRecycling, judgeSlot } from './slot-condition.ts'
 import type { StuckSlot } from './stuck-slots.ts'
-import { formatFailureReason, shortenPullError, type TaskEnd } from './task-end.ts'
+import { formatFailureReason, formatRestarted, shortenPullError, type TaskEnd } from './task-end.ts'
 
 /** The slots that make a shortage a problem: they are down, and not within the usual time for a start or a retry. */
 export const findProblemSlots = (entry: ClusterService, now: number): readonly Slot[] =>
@@ -94,14 +96,37 @@ export function formatShortageCause(
   const waiting: string[] = []
   for (const slot of slots) {
     const reason = findCurrentDownReason(slot, now)
-    const cause = reason === null ? '' : formatCause(slot, reason, service, cluster)
+    if (reason === null) continue
+    const cause = joinCauses(explainLoss(slot, cluster), formatCause(slot, reason, service, cluster))
     if (cause === '') continue
-    const isOnItsWay =
-      reason?.kind === 'under-way' || reason?.kind === 'waiting-to-start' || reason?.kind === 'stopping'
+    const isOnItsWay = reason.kind === 'under-way' || judgeSlot(slot) === 'starting'
     if (!isOnItsWay || isStuckOnError(reason)) return cause
     waiting.push(cause)
   }
   return waiting[0] ?? ''
+}
+
+const joinCauses = (...causes: readonly string[]): string => causes.filter(Boolean).join(', and ')
+
+/** Why a slot has lost its task, if the node of that task is the reason. Otherwise `''`. */
+function explainLoss(slot: Slot, cluster: NodeIndex): string {
+  const [task, old] = slot.tasks
+  const condition = judgeSlot(slot)
+  if (task === undefined) return ''
+  if (condition === 'ended') return isTerminal(task.state) ? '' : explainEndByNode(task, cluster)
+  if (condition !== 'starting' || old === undefined || old.nodeId === '') return ''
+  const hasEndedEarlier = isTerminal(old.state) && task.createdAt - old.stateAt >= MAX_REPORT_DELAY_MS
+  return hasEndedEarlier ? '' : explainEndByNode(old, cluster)
+}
+
+/** What has happened to the node of a task that has just ended: `w1 is down`. `''` if nothing has. */
+export function explainEndByNode(task: Task, cluster: NodeIndex): string {
+  const name = formatNodeName(task.nodeId, cluster)
+  const node = cluster.nodeById.get(task.nodeId)?.node
+  if (node === undefined) return `${name} was removed`
+  if (task.lostWith === 'engine') return `the engine of ${name} ${formatRestarted(task)}`
+  if (node.state === 'down') return `${name} is down`
+  return node.availability === 'drain' ? `${name} is drained` : ''
 }
 
 function formatCause(
@@ -129,15 +154,33 @@ function formatCause(
       return `${formatNodeName(reason.nodeId, cluster)} is ${cluster.nodeById.has(reason.nodeId) ? 'down' : 'no longer in the swarm'}`
     case 'failing':
       return formatFailure(reason)
-    case 'ended':
-      if (!isSlow) return formatFailure(reason)
-      return `${name} is not restarted${isJob(service) ? ' for now' : ''}: ${[capitalise(reason.state), formatFailure(reason)].filter(Boolean).join(', ')}`
+    case 'ended': {
+      const end = [isSlow && isTerminal(reason.state) && capitalise(reason.state), formatFailure(reason)]
+        .filter(Boolean)
+        .join(', ')
+      const cause = joinCauses(end, findRestartRule(reason.state, service))
+      return isSlow ? `${name} is not restarted${isJob(service) ? ' for now' : ''}${cause && `: ${cause}`}` : cause
+    }
     case 'no-task':
       return ''
     default:
       return assertNever(reason)
   }
 }
+
+/** The setting that keeps Swarm from replacing a task that has ended in this state; `''` if there is none. */
+function findRestartRule(state: Task['state'], service: Service): string {
+  if (isLeftEnded(state, service)) return `the restart condition is ${service.restartCondition}`
+  const { maxAttempts } = service.settings.restart
+  return maxAttempts === 0 ? '' : `max_attempts is ${maxAttempts}`
+}
+
+/**
+ * Whether the restart condition rules out a new task after one has ended in this state.
+ * Source: moby/swarmkit manager/orchestrator/restart/restart.go (shouldRestart)
+ */
+export const isLeftEnded = (state: Task['state'], { restartCondition }: Service): boolean =>
+  restartCondition === 'none' || (restartCondition === 'on-failure' && state === 'complete')
 
 /** `agent.w1 is still Assigned: w1 has not accepted it`. */
 export const formatStuckTask = (

@@ -34,7 +34,7 @@ const OWN_CAUSES: ReadonlySet<Finding['kind']> = new Set([
 ])
 
 /** Failures have no blocker: two services that exit with 1 seldom do so for one reason. */
-function findBlocker({ downReason, liveTask }: Slot, service: Service, cluster: Cluster): Blocker | null {
+export function findBlocker({ downReason, liveTask }: Slot, service: Service, cluster: Cluster): Blocker | null {
   const { nodeById } = cluster
   if (downReason?.kind === 'unreported' || downReason?.kind === 'on-down-node') {
     const node = nodeById.get(downReason.nodeId)

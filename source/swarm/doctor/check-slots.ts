@@ -7,7 +7,7 @@ import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../cluster/jobs.ts'
 import { findNotableServices, isIrregular } from '../cluster/notable.ts'
 import { explainPendingTasks, findPendingCause, findUnusedNode } from '../cluster/pending-tasks.ts'
 import { evaluatePlacement, explainMissingNodes, hasNoNode } from '../cluster/placement.ts'
-import { findProblemSlots, formatShortage, formatShortageCause } from '../cluster/shortage.ts'
+import { findProblemSlots, formatShortage, formatShortageCause, isLeftEnded } from '../cluster/shortage.ts'
 import { judgeSlot } from '../cluster/slot-condition.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
 import { explainError } from '../errors/explain-error.ts'
@@ -213,14 +213,11 @@ function explainShortage(finding: FindingOf<'short'>): readonly string[] {
   ]
 }
 
-/** Source: moby/swarmkit manager/orchestrator/restart/restart.go (shouldRestart) */
 function explainNoRestart({ lastTask, serviceKind, spec }: FindingOf<'short'>): string {
   if (lastTask === null) return ''
-  const { restartCondition: condition, settings } = spec
-  if (condition === 'none' || (condition === 'on-failure' && lastTask.state === 'complete')) {
-    return `Swarm doesn't restart it: the restart condition is ${condition}`
-  }
-  const { maxAttempts, windowMs } = settings.restart
+  if (isLeftEnded(lastTask.state, spec))
+    return `Swarm doesn't restart it: the restart condition is ${spec.restartCondition}`
+  const { maxAttempts, windowMs } = spec.settings.restart
   if (maxAttempts === 0) return ''
   const span =
     windowMs === 0 && serviceKind === 'server' ? '. Every move counts, and without --restart-window none expires' : ''

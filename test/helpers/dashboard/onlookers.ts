@@ -55,6 +55,7 @@ export class Onlookers {
     this.seconds += seconds
     if (!this.hasLeader) {
       app.refuse(seconds)
+      this.#watch()
       return
     }
     const info = swarm.call('GET', '/info').value as ApiReading['info']
@@ -62,6 +63,11 @@ export class Onlookers {
     app.pass(seconds * 1000).answer(this.reading)
     app.effects = []
     this.recording.read(this.seconds, this.reading)
+    this.#watch()
+  }
+
+  #watch(): void {
+    const { app } = this
     const observation = this.#observe(app.state, app.now)
     if (observation === null) return
     this.watched = observation.problems

@@ -22,6 +22,9 @@ const ran = (ms: number, state: TaskDates['state'] = 'complete', createdAt = 0) 
 const ONCE = { restartCondition: 'on-failure' } as const
 const NEVER = { restartCondition: 'none' } as const
 const CRON = { labels: { 'swarm.cronjob.enable': 'true' } }
+const GLOBAL = { ...ONCE, mode: { Global: {} } }
+/** A task that has run for this long at the time of the test. */
+const running = (ms: number) => ran(0, 'running', 3 * HOUR_MS - ms)
 const declared = (value: string) => ({ labels: { 'swarmtop.keeps-running': value } })
 
 const CASES: readonly (readonly [string, Fields, readonly TaskDates[], string])[] = [
@@ -51,6 +54,31 @@ const CASES: readonly (readonly [string, Fields, readonly TaskDates[], string])[
     'one-shot',
   ],
   [
+    'global, one has completed, and two have run ten minutes longer',
+    GLOBAL,
+    [ran(MINUTE_MS), running(11 * MINUTE_MS), running(11 * MINUTE_MS)],
+    'server',
+  ],
+  [
+    'global, and a further task has just started',
+    GLOBAL,
+    [ran(MINUTE_MS), running(11 * MINUTE_MS), running(11 * MINUTE_MS), running(1000)],
+    'server',
+  ],
+  [
+    'global, and two have run a little longer',
+    GLOBAL,
+    [ran(MINUTE_MS), running(11 * MINUTE_MS - 1), running(11 * MINUTE_MS - 1)],
+    'one-shot',
+  ],
+  ['global, and slower on one of two nodes', GLOBAL, [ran(MINUTE_MS), running(50 * MINUTE_MS)], 'one-shot'],
+  [
+    'global, and slower on one node after failures',
+    GLOBAL,
+    [ran(MINUTE_MS), ran(1000, 'failed'), ran(1000, 'failed'), running(50 * MINUTE_MS)],
+    'one-shot',
+  ],
+  [
     'an earlier task never ran',
     ONCE,
     [ran(2 * HOUR_MS, 'rejected'), ran(MINUTE_MS, 'complete', 2 * HOUR_MS)],
@@ -63,6 +91,19 @@ const CASES: readonly (readonly [string, Fields, readonly TaskDates[], string])[
   ['a disabled health check', { ...ONCE, check: ['NONE'] }, [ran(1000)], 'one-shot'],
   ['two replicas', { ...ONCE, replicas: 2 }, [ran(1000)], 'server'],
   ['the label of a scheduler', { ...NEVER, ...CRON, replicas: 2 }, [], 'cron'],
+  ...['1', 't', 'T', 'True'].map(value => [
+    `the value ${value} for a scheduler`,
+    { ...NEVER, labels: { 'swarm.cronjob.enable': value } },
+    [],
+    'cron',
+  ]),
+  ...['0', 'yes', ''].map(value => [
+    `the value "${value}" for a scheduler`,
+    { ...NEVER, labels: { 'swarm.cronjob.enable': value } },
+    [],
+    'server',
+  ]),
+  ['the value 1 for a proxy', { ...ONCE, labels: { 'traefik.enable': '1' } }, [ran(1000)], 'server'],
   ['the label of a scheduler, but restarted', CRON, [ran(1000)], 'server'],
   ['a delay of a minute', { delayMs: MINUTE_MS }, [ran(1000)], 'timer'],
   ['a shorter delay', { delayMs: MINUTE_MS - 1 }, [ran(1000)], 'server'],

@@ -33,7 +33,7 @@ test('the tasks of a service are searched once per reading, not once per frame',
   assert.equal(findStalledUpdate(shop, cluster), findStalledUpdate(shop, cluster))
 })
 
-test('the JSON text does not contain the duration', () => {
+test('the JSON of a stalled update has its duration', () => {
   const cluster = reportedCluster(REPORTED_SWARMS['stalled-update'])
   const source = { kind: 'engine', name: 'test' } as const
   assert.deepEqual(
@@ -43,7 +43,7 @@ test('the JSON text does not contain the duration', () => {
         severity: 'degraded',
         object: 'service shop',
         kinds: ['update-stalled'],
-        text: 'The update of shop has made no progress: 1 of 4 tasks replaced',
+        text: 'The update of shop has made no progress for 3 days: 1 of 4 tasks replaced',
       },
     ],
   )

@@ -4,13 +4,15 @@ import { addressUseOf, knownNetworksOf } from '../../../dashboard/state/address-
 import { observedContextOf } from '../../../dashboard/state/diagnosis-context.ts'
 import { explainFailure, explainOtherManagers } from '../../../dashboard/state/explain-failure.ts'
 import { haveAllHostsFailed } from '../../../dashboard/state/hosts.ts'
-import { isLeaderUncertain, MAX_STEP_DOWN_MS } from '../../../dashboard/state/lost-quorum.ts'
+import { MAX_STEP_DOWN_MS } from '../../../dashboard/state/lost-quorum.ts'
+import { isElectionImpossible, isLeaderUncertain } from '../../../dashboard/state/manager-states.ts'
 import type { Reading } from '../../../dashboard/state/observations.ts'
 import { findAwaitedManager } from '../../../dashboard/state/planned-outage.ts'
 import type { Settings, State } from '../../../dashboard/state/state.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
+import { findMember } from '../../../swarm/cluster/quorum.ts'
 import { type EngineProblem, isCountedLogin, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
 import { type Blocker, findBlockers } from '../../../swarm/doctor/blockers.ts'
 import { findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
@@ -22,10 +24,10 @@ import {
   type SwarmProblem,
   type SwarmProblemObject,
 } from '../../../swarm/doctor/verdict.ts'
-import { createNoLeaderProblem, explainNeededManagers, formatProblemObject } from '../../../swarm/status-report.ts'
+import { createNoLeaderProblem, explainNeededManagers, formatKindAndName } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
 import { joinSummary, listAbsentManagers, listFailureClues, listNodeEffects, listServiceClauses } from './summary.ts'
-import { followCrashLoops, isNormalStart, isOnlyRecycling } from './unsettled-services.ts'
+import { followCrashLoops, isNormalStart, isOnlyRecycling, onlyWaitsForLostNodes } from './unsettled-services.ts'
 
 /**
  * The returned function finds the problems in each state of the program. It returns null for a state without new data.
@@ -87,7 +89,7 @@ function findProblems(
 ): { readonly problems: readonly OpenProblem[]; readonly starting: readonly ClusterService[] } {
   const blockers = findBlockers(findBrokenObjects(cluster, findings), cluster)
   const byKey = Map.groupBy(
-    listSwarmProblems(cluster, findings).filter(({ severity }) => severity !== 'advice'),
+    listSwarmProblems(cluster, findings).filter(one => one.severity !== 'advice' || isSilentNode(one, cluster)),
     ({ object, kind }) => {
       if (object.kind === 'quorum') return quorumKey(state, machine)
       return kind === 'data-left' && 'name' in object ? dataKey(object.name, cluster) : keyOf(object, cluster)
@@ -96,10 +98,11 @@ function findProblems(
   const { starts = [], troubles = [] } = Object.groupBy(byKey, ([, all]) =>
     all.every(problem => isNormalStart(problem, cluster)) ? 'starts' : 'troubles',
   )
-  const problems = troubles.flatMap(([key, all]) => {
+  const hasProblem = ({ node }: ClusterNode): boolean => byKey.has(nodeKey(node.id))
+  const problems = troubles.flatMap(([key, all]): OpenProblem | [] => {
     const [worst] = all
-    if (worst === undefined || worst.severity === 'advice') return []
-    const { object: subject, severity } = worst
+    if (worst === undefined) return []
+    const { object: subject } = worst
     const id = findObjectId(subject)
     const cause = blockers.get(id)?.node
     const node = subject.kind === 'quorum' ? findAwaitedManager(state) : (cause ?? cluster.nodeById.get(id))
@@ -107,19 +110,30 @@ function findProblems(
     const entry = worst.kind === 'data-left' ? undefined : cluster.serviceById.get(id)
     return {
       key,
-      severity,
+      severity: worst.severity === 'critical' ? 'critical' : 'degraded',
       subject,
-      object: formatProblemObject(subject),
+      object: formatKindAndName(subject),
       kinds: [...new Set(all.flatMap(({ kinds }) => kinds))],
       text: joinClauses(...all.map(({ text }) => text), maintenance),
       summary: joinSummary(maintenance, ...listSummaryClauses(all, state, blockers, cluster)),
       minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
       ...(entry !== undefined && hasTaskStuckOnError(entry) && { hasTaskStuckOnError: true }),
+      ...(entry !== undefined && onlyWaitsForLostNodes(all, entry, cluster, hasProblem) && { isDeferred: true }),
       ...(cause && { causeKey: nodeKey(cause.node.id) }),
     }
   })
   const starting = starts.flatMap(([, [first]]) => cluster.serviceById.get(findObjectId(first?.object)) ?? [])
   return { problems, starting }
+}
+
+/**
+ * A node whose tasks are unknown is only a tip in its first minute. Its alert replaces those of their services. An
+ * unreachable manager is a problem already.
+ */
+function isSilentNode({ object, kinds }: SwarmProblem, { nodeById, quorum }: Cluster): boolean {
+  const id = findObjectId(object)
+  const hasUnknownTasks = (nodeById.get(id)?.unknown ?? 0) > 0
+  return kinds.includes('node-unready') && hasUnknownTasks && findMember(quorum, id)?.canVote !== false
 }
 
 /** `problems`: those of one object. */
@@ -185,8 +199,7 @@ function nameEngine({ source, hosts }: Settings, machine: string): string {
 /** Null while a failed connection or a missing leader can still be normal. */
 function findNoDataProblem(state: State, machine: string, silentMs: number): OpenProblem | null {
   const { link } = state.swarm.polling
-  const isCertain =
-    (link.kind === 'failed' && haveAllHostsFailed(state)) || (link.kind === 'no-leader' && link.phase === 'no-quorum')
+  const isCertain = link.kind === 'failed' ? haveAllHostsFailed(state) : isQuorumGone(state)
   if (!isCertain && silentMs < MAX_SILENCE_MS) return null
   const problem = { severity: 'critical', ...explainNoData(state, silentMs), lastedMs: silentMs } as const
   if (isLeaderMissing(state))
@@ -201,10 +214,17 @@ function findNoDataProblem(state: State, machine: string, silentMs: number): Ope
   return { ...problem, object: 'engine', kinds, key: needsOwnAlert ? `login to ${key}` : key, needsOwnAlert }
 }
 
+/** Whether the data has stopped, and it is certain that the reason is no election. */
+function isQuorumGone(state: State): boolean {
+  const { link } = state.swarm.polling
+  if (link.kind === 'no-leader' && link.phase === 'no-quorum') return true
+  return (link.kind === 'no-leader' || link.kind === 'late') && isElectionImpossible(state)
+}
+
 /** An engine that answers only pings may hang, so that alone does not show a missing leader. */
 function isLeaderMissing(state: State): boolean {
   const { link, leaderless } = state.swarm.polling
-  return link.kind === 'no-leader' && (link.phase === 'no-quorum' || leaderless?.reportedAtMs != null)
+  return isQuorumGone(state) || (link.kind === 'no-leader' && leaderless?.reportedAtMs != null)
 }
 
 const isLoginStuck = (problem: EngineProblem): boolean =>
@@ -222,16 +242,16 @@ function explainNoData(state: State, silentMs: number): Pick<OpenProblem, 'text'
     const [failure, advice] = [explainFailure(state, link.problem), explainOtherManagers(state)]
     return { text: joinClauses(failure, maintenance ?? advice), summary: summarize(`No data. ${failure}`, advice) }
   }
-  if (link.kind === 'no-leader' && link.phase === 'no-quorum') {
-    const advice = explainNeededManagers(link.problem?.managers?.length ?? null)
-    const { text } = createNoLeaderProblem(maintenance ?? advice)
+  if (isQuorumGone(state)) {
+    const advice = explainNeededManagers((link.kind === 'no-leader' && link.problem?.managers?.length) || null)
+    const { text } = createNoLeaderProblem(joinClauses(...absent, maintenance ?? advice))
     return { text, summary: summarize('The swarm has no leader', advice) }
   }
   const duration = formatShortDuration(silentMs)
   const [fact, advice] = isLeaderMissing(state)
     ? [`The swarm has had no leader for ${duration}`, 'check that more than half of its managers are up and connected']
     : [`No data for ${duration}`, 'check the engine and the connection to it']
-  return { text: joinClauses(fact, maintenance ?? advice), summary: summarize(fact, advice) }
+  return { text: joinClauses(fact, ...absent, maintenance ?? advice), summary: summarize(fact, advice) }
 }
 
 function explainMaintenance(entry: ClusterNode | null): string | null {

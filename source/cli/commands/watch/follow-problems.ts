@@ -20,6 +20,8 @@ export type OpenProblem = {
   readonly causeKey?: string
   /** Applies even if the user chose a shorter duration. Left out: 0. */
   readonly minDurationMs?: number
+  /** Its time counts, but its alert does not begin yet. */
+  readonly isDeferred?: boolean
   /** How long it had lasted when it was found. Left out: 0. */
   readonly lastedMs?: number
   /** For missing data: it is reported even if another cause of missing data has been. */
@@ -170,10 +172,10 @@ type Period = {
 function followPeriod(before: Period | null, problem: OpenProblem | null, timing: Timing): Period | null {
   if (problem === null) return before === null ? null : interruptPeriod(before, timing)
   const { now, time, forMs } = timing
-  const { minDurationMs = 0, lastedMs = 0 } = problem
+  const { minDurationMs = 0, lastedMs = 0, isDeferred } = problem
   const begun = { since: now - lastedMs, startedAt: time - lastedMs, isReported: false, quietMs: before?.quietMs ?? 0 }
   const period = { ...(before !== null && isContinued(before, timing) ? before : begun), goneAt: null }
-  if (period.isReported || now - period.since < Math.max(forMs, minDurationMs)) return period
+  if (period.isReported || isDeferred || now - period.since < Math.max(forMs, minDurationMs)) return period
   const quietMs = period.quietMs === 0 ? QUIET_MS : Math.min(2 * period.quietMs, MAX_QUIET_MS)
   return { ...period, isReported: true, quietMs }
 }

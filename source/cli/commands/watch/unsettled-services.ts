@@ -1,15 +1,17 @@
 /*
- * Finds services that are neither broken nor proven healthy: their tasks start normally, or their crash loop may continue.
- * `watch` neither begins nor ends an alert for them, because each message may wake a person.
+ * Finds services that are neither broken nor proven healthy: their tasks start normally, Swarm is about to replace
+ * them, or their crash loop may continue. `watch` neither begins nor ends an alert for them, because each message
+ * may wake a person.
  */
 
-import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
+import type { Cluster, ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
+import { hasTaskStuckOnError, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
 import { findProblemSlots } from '../../../swarm/cluster/shortage.ts'
-import { hasCondition, isRecycling } from '../../../swarm/cluster/slot-condition.ts'
+import { hasCondition, isRecycling, judgeSlot } from '../../../swarm/cluster/slot-condition.ts'
 import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
+import { findBlocker } from '../../../swarm/doctor/blockers.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import type { SwarmProblem } from '../../../swarm/doctor/verdict.ts'
 import { SLACK_MS } from '../../../swarm/life/node-times.ts'
@@ -33,6 +35,28 @@ export function isNormalStart({ object, kind, severity, isStarting }: SwarmProbl
   const slow = findProblemSlots(entry, cluster.snapshot.takenAt)
   const isUnderWay = slow.length > 0 && slow.every(({ downReason }) => downReason?.kind === 'under-way')
   return isFirstStart && (isStarting === true || isUnderWay)
+}
+
+/**
+ * Whether a service still runs, and lacks only the tasks of nodes that were just lost. Swarm replaces them when it has
+ * marked their node as Down, which takes about 30 s after an election. `hasProblem`: whether a node gets its own alert.
+ */
+export function onlyWaitsForLostNodes(
+  problems: readonly SwarmProblem[],
+  entry: ClusterService,
+  cluster: Cluster,
+  hasProblem: (node: ClusterNode) => boolean,
+): boolean {
+  const isOnlyShort = problems.every(({ kinds }) => kinds.every(kind => kind === 'short' || kind === 'pending'))
+  const nodes = listDownSlots(entry).map(slot =>
+    judgeSlot(slot) === 'starting'
+      ? cluster.nodeById.get(slot.tasks[1]?.nodeId ?? '')
+      : findBlocker(slot, entry.service, cluster)?.node,
+  )
+  const isJustLost = ({ node, isAbsent }: ClusterNode): boolean =>
+    isAbsent && (node.state !== 'down' || cluster.snapshot.takenAt - node.updatedAt < SLOW_STARTUP_MS)
+  const isCovered = nodes.length > 0 && nodes.every(node => node != null && isJustLost(node) && hasProblem(node))
+  return entry.running > 0 && isOnlyShort && isCovered
 }
 
 /** Whether a service lacks only workers that recycle themselves. In a large pool, one of them is always starting. */

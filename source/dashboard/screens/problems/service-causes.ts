@@ -18,6 +18,7 @@ import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
+import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { swarmNow } from '../../state/clock.ts'
@@ -104,7 +105,11 @@ export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, c
   if (blocker !== null) return `update waits: ${formatCause({ ...slot, downReason: blocker })}`
   if (slot.idleReason !== null) return 'its next run is overdue'
   const reason = findCurrentDownReason(slot, cluster.snapshot.takenAt)
-  if (reason?.kind === 'ended' && cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS) {
+  if (
+    reason?.kind === 'ended' &&
+    isTerminal(reason.state) &&
+    cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS
+  ) {
     const hasCause = reason.error !== '' || reason.state === 'complete'
     return `not restarted${kind === 'job' ? ' for now' : ''}: ${hasCause ? shortenTaskError(formatFailureReason(reason)) : `its task ended as ${reason.state}`}`
   }

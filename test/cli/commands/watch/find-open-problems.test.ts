@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { describeChange } from '../../../../source/cli/commands/watch/alert.ts'
 import { createProblemFinder } from '../../../../source/cli/commands/watch/find-open-problems.ts'
@@ -126,6 +126,70 @@ for (const [names, clause] of [
     assert.deepEqual(summaries.slice(1), ['The swarm has a leader again: m1'])
   })
 }
+
+describe('with one of three managers off, the loss of a second', () => {
+  const listCritical = (changes: readonly string[]) => listStarts(changes).filter(start => start.includes('critical'))
+
+  for (const forS of [10, 30]) {
+    test(`is reported after --for ${forS}s, although the leader steps down meanwhile`, () => {
+      const { app, changes, read } = watch(undefined, { forMs: forS * 1000 })
+      read(40, withUnreachable('m2'))
+      read(8, withUnreachable('m2', 'm3'))
+      app.refuse(50)
+      read(35, withUnreachable('m2'))
+      assert.deepEqual(listCritical(changes), [`${41 + forS} begin critical quorum`, '129 end critical quorum'])
+    })
+  }
+
+  test('is reported while the leader still answers', () => {
+    const { changes, read } = watch(undefined, { forMs: 10_000 })
+    read(40, withUnreachable('m2'))
+    read(15, withUnreachable('m2', 'm3'))
+    assert.deepEqual(listCritical(changes), ['51 begin critical quorum'])
+  })
+
+  test('is reported while calls hang', () => {
+    const { app, changes, read } = watch(undefined, { forMs: 10_000 })
+    read(40, withUnreachable('m2'))
+    read(1, withUnreachable('m2', 'm3'))
+    for (let second = 0; second < 15; second += 1) app.pass(1000)
+    assert.deepEqual(listCritical(changes), ['51 begin critical quorum'])
+  })
+
+  test('is reported if the first was Down before the watch began', () => {
+    const { changes, read } = watch(undefined, { forMs: 10_000 })
+    const [leader, , third] = withUnreachable('m3').nodes
+    read(15, { nodes: [leader, apiManager('m2', { reachability: 'unreachable', state: 'down' }), third] })
+    assert.deepEqual(listCritical(changes), ['11 begin critical quorum'])
+  })
+
+  test('is reported if it is the leader, whose host refuses', () => {
+    const { app, changes, read } = watch(['unix:///m1.sock', 'unix:///m3.sock'], { forMs: 10_000 })
+    read(40, withUnreachable('m2'))
+    app.pass(1000).fail(REFUSED).refuse(20)
+    assert.deepEqual(listCritical(changes), ['50 begin critical quorum'])
+  })
+
+  test('is not assumed in an election between the other two', () => {
+    const { app, changes, read } = watch(undefined, { forMs: 10_000 })
+    read(40, withUnreachable('m2'))
+    app.refuse(55)
+    read(5, withUnreachable('m2'))
+    assert.deepEqual(listCritical(changes), [])
+  })
+})
+
+test('a leader that loses all others within seconds may be cut off, and gets its 60 s', () => {
+  const { app, changes, read } = watch(undefined, { forMs: 10_000 })
+  read(30, withUnreachable())
+  read(6, withUnreachable('m2'))
+  read(12, withUnreachable('m2', 'm3'))
+  app.refuse(70)
+  assert.deepEqual(
+    listStarts(changes).filter(start => start.includes('critical')),
+    ['108 begin critical quorum'],
+  )
+})
 
 test('a lost quorum names a locked manager as locked', () => {
   const { app, summaries, read } = watch(['unix:///m1.sock', 'unix:///m2.sock'])

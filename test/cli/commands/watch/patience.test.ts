@@ -139,6 +139,37 @@ test('a single replica with on-failure that soon exits with 0 has an alert only 
   assert.deepEqual(listAlerts({ 'swarmtop.keeps-running': 'true' }), ['begin critical service shop'])
 })
 
+test('the alert of a task that is not restarted names the restart condition, or the limit of attempts', context => {
+  const readAlert = (image: string, restart: object) => {
+    const swarm = simulatedSwarm({ managers: 1, workers: 0, images: IMAGES })
+    swarm.create(serviceSpec('shop', { image, replicas: 2, restart }))
+    return new Onlookers(context, swarm).pass(120, 2).notices[0].alert.text
+  }
+  assert.match(
+    readAlert('done:1', { Condition: 'on-failure' }),
+    /shop.1 is not restarted: Complete, exit code 0, and the restart condition is on-failure$/,
+  )
+  assert.match(readAlert('crash:3s', { Condition: 'none' }), /non-zero exit \(1\), and the restart condition is none$/)
+  assert.match(
+    readAlert('crash:3s', { Condition: 'any', MaxAttempts: 1 }),
+    /non-zero exit \(1\), and max_attempts is 1/,
+  )
+})
+
+test('a global on-failure service alerts ten minutes after one of three tasks has exited with 0', context => {
+  const swarm = simulatedSwarm({ managers: 1, workers: 2 })
+  const Labels = {
+    'swarmtop.sim.exit-after': '60s',
+    'swarmtop.sim.exit-code': '0',
+    'swarmtop.sim.exit-pattern': 'exit,run,run',
+  }
+  swarm.create({ ...serviceSpec('agent', { replicas: 'global', restart: { Condition: 'on-failure' } }), Labels })
+  const seen = new Onlookers(context, swarm).pass(660, 30)
+  assert.deepEqual([seen.alerts, seen.status().code], [[], 0])
+  assert.deepEqual([seen.pass(60, 10).alerts, seen.status().code], [['begin degraded service agent'], 1])
+  assert.match(seen.notices[0].alert.text, /^agent: 2 of 3 running; agent.node\d is not restarted: Complete/)
+})
+
 describe('the alert of a crash loop', () => {
   test('stays open between crashes, and ends when a task has run twice as long', context => {
     const seen = watch(context, 'crash:3m', 1).pass(1500, 10)
