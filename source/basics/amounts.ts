@@ -59,10 +59,7 @@ export function parseBoolean(text: string): boolean | null {
   return ['false', 'no', 'off', 'n'].includes(word) ? false : null
 }
 
-/** Parses the words for true and false of programs in Go. Returns null for any other text. Source: Go strconv.ParseBool */
-export function parseGoBoolean(text: string): boolean | null {
-  if (['1', 't', 'T', 'TRUE', 'true', 'True'].includes(text)) return true
-  return ['0', 'f', 'F', 'FALSE', 'false', 'False'].includes(text) ? false : null
-}
+/** Whether a program in Go reads the text as true. Source: Go strconv.ParseBool */
+export const isTrueInGo = (text = ''): boolean => ['1', 't', 'T', 'TRUE', 'true', 'True'].includes(text)
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)

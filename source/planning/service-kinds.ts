@@ -19,7 +19,7 @@ export function findKindInCopy(swarm: Swarm, serviceId: string): ServiceKind {
 /** `listTasks` is called only if the spec leaves the kind open. Most services of a large swarm never need it. */
 export function decideKind(service: StoredService | undefined, listTasks: () => readonly StoredTask[]): ServiceKind {
   if (service === undefined || isServerSpec(service.spec)) return 'server'
-  const times = listTasks().map(({ createdAt, status }) => ({ state: status.state, createdAt, stateAt: status.at }))
+  const times = listTasks().map(task => ({ ...task, state: task.status.state, stateAt: task.status.at }))
   // The objects of a copy have no clock. The age of a running task shows as soon as a plan stops it.
   const latest = times.reduce((time, { stateAt }) => Math.max(time, stateAt), 0)
   return findServiceKind(readSpec(service.spec), times, latest)

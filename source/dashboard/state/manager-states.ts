@@ -54,19 +54,17 @@ export function isMajorityMissing(state: State): boolean {
 }
 
 /**
- * Whether the majority is missing, and the managers that were just lost are none either, as when another one was off
- * before. Then no side can elect a leader. A leader that is cut off steps down within 20 s, and marks no node as Down.
+ * Whether the last leader reached no majority, and the managers that it had just lost are not a majority either, as when
+ * another one was off before. A leader that is only cut off steps down within 20 s, and can't mark a node as Down.
  */
 export function isElectionImpossible(state: State): boolean {
   const { reading, statusTimes } = state.swarm
-  if (reading === null || !isMajorityMissing(state)) return false
+  if (reading === null || reading.cluster.quorum.hasQuorum || !isMajorityMissing(state)) return false
+  const { members, majority } = reading.cluster.quorum
   const readAt = displayNow(state) - measureDisplayMs(state, reading.receivedAt)
-  const wasLostEarlier = ({ nodeId, canVote }: KnownManager): boolean => {
-    const { state: nodeState, reachabilitySince = readAt } = statusTimes.nodes[nodeId] ?? {}
-    return !canVote && (nodeState === 'down' || readAt - reachabilitySince > MAX_STEP_DOWN_MS)
-  }
-  const justLost = listKnownManagers(state).filter(manager => !mayVote(manager) && !wasLostEarlier(manager))
-  return justLost.length < reading.cluster.quorum.majority
+  const lost = members.flatMap(({ nodeId, canVote }) => (canVote ? [] : (statusTimes.nodes[nodeId] ?? [])))
+  const justLost = lost.filter(times => times.state !== 'down' && readAt - times.reachabilitySince <= MAX_STEP_DOWN_MS)
+  return justLost.length < majority
 }
 
 /**

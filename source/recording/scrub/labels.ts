@@ -1,4 +1,4 @@
-import { parseGoBoolean } from '../../basics/amounts.ts'
+import { isTrueInGo } from '../../basics/amounts.ts'
 import { parseTime } from '../../basics/durations.ts'
 import { LOCK_LABEL } from '../../operations/maintenance/lock.ts'
 import { COPY_LABEL } from '../../swarm/api/simulation.ts'
@@ -50,7 +50,7 @@ export function replaceLabelValue(names: NameReplacer, key: string, value: strin
       return replaceLock(names, value)
     case CRON_LABEL:
     case PROXY_LABEL:
-      return parseGoBoolean(value) === null ? replaceOtherValue(names, value) : value
+      return isTrueInGo(value) ? value : replaceOtherValue(names, value)
     case 'swarmtop.simulation':
       return 'simulation'
     default:

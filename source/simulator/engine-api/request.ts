@@ -1,4 +1,4 @@
-import { parseGoBoolean } from '../../basics/amounts.ts'
+import { isTrueInGo } from '../../basics/amounts.ts'
 import { parseExactJson } from '../../basics/exact-json.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { Request, RouteResult } from '../state/call.ts'
@@ -67,11 +67,11 @@ export function readVersion(call: Call, kind: string): Answer<number> {
   )
 }
 
-/** Reads a boolean parameter and refuses unknown values. */
+/** Reads a boolean parameter and refuses unknown values. Source: Go strconv.ParseBool */
 export function readBoolean(call: Call, name: string): Answer<boolean> {
   const text = call.query.get(name) ?? ''
-  const value = text === '' ? false : parseGoBoolean(text)
-  if (value !== null) return granted(value)
+  if (isTrueInGo(text)) return granted(true)
+  if (['', '0', 'f', 'F', 'FALSE', 'false', 'False'].includes(text)) return granted(false)
   return refused(
     400,
     `invalid value for ${name}: ${text}: strconv.ParseBool: parsing ${JSON.stringify(text)}: invalid syntax`,

@@ -1,4 +1,4 @@
-import { parseGoBoolean } from '../../basics/amounts.ts'
+import { isTrueInGo } from '../../basics/amounts.ts'
 import { getField } from '../../basics/objects.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { MIN_TIMER_DELAY_MS } from '../life/outcome.ts'
@@ -14,7 +14,7 @@ import { hasProbablyFailedHealthCheck } from './task-end.ts'
  */
 export type ServiceKind = 'server' | 'job' | 'one-shot' | 'cron' | 'timer'
 
-export type TaskDates = Pick<Task, 'state' | 'createdAt' | 'stateAt'>
+export type TaskDates = Pick<Task, 'state' | 'nodeId' | 'createdAt' | 'stateAt'>
 
 /**
  * Decides whether a service is meant to keep running. Swarm knows this only for jobs, and many servers exit with 0 when
@@ -25,7 +25,7 @@ export function findServiceKind(service: Service, tasks: readonly TaskDates[], n
   const declared = getField(service.labels, KEEPS_RUNNING_LABEL)?.toLowerCase()
   if (declared === 'true') return 'server'
   const isRestarted = service.restartCondition === 'any'
-  if (!isRestarted && isEnabled(service, CRON_LABEL)) return 'cron'
+  if (!isRestarted && isTrueInGo(getField(service.labels, CRON_LABEL))) return 'cron'
   if (declared === 'false') return isRestarted ? 'timer' : 'one-shot'
   if (hasSpecOfServer(service)) return 'server'
   if (isRestarted) return hasRunAsTimer(service, tasks, now) ? 'timer' : 'server'
@@ -38,17 +38,14 @@ export const KEEPS_RUNNING_LABEL = 'swarmtop.keeps-running'
 export const CRON_LABEL = 'swarm.cronjob.enable'
 export const PROXY_LABEL = 'traefik.enable'
 
-const isEnabled = ({ labels }: Service, label: string): boolean =>
-  parseGoBoolean(getField(labels, label) ?? '') === true
-
 /** Whether the spec alone shows that the service is meant to keep running, whatever its tasks do. */
 export const isAlwaysServer = (service: Service): boolean =>
-  findServiceKind(service, [{ state: 'complete', createdAt: 0, stateAt: 0 }], 0) === 'server'
+  findServiceKind(service, [{ state: 'complete', nodeId: '', createdAt: 0, stateAt: 0 }], 0) === 'server'
 
 /** Ports, a route of a proxy, a health check and replicas are of no use for a program that ends. */
 function hasSpecOfServer(service: Service): boolean {
-  const { ports, mode } = service
-  const isRouted = isEnabled(service, PROXY_LABEL)
+  const { ports, labels, mode } = service
+  const isRouted = isTrueInGo(getField(labels, PROXY_LABEL))
   return ports.length > 0 || isRouted || hasHealthCheck(service) || (mode.kind === 'replicated' && mode.replicas > 1)
 }
 
@@ -74,11 +71,12 @@ function hasRunOnce({ restartCondition, mode }: Service, tasks: readonly TaskDat
   return hasOnlyShortRuns(times, DAY_MS, now)
 }
 
-/** Whether the completed tasks are the exception: more tasks still run, and have run much longer. One may only be slow. */
+/** Whether most tasks have outlasted the completed ones by far. A task on a single node may only be slow. */
 function keepsRunningOnMostNodes(tasks: readonly TaskDates[], now: number): boolean {
-  const { complete = [], running = [] } = Object.groupBy(tasks, ({ state }) => state)
-  const longestMs = complete.reduce((ms, { createdAt, stateAt }) => Math.max(ms, stateAt - createdAt), 0)
-  return running.filter(({ createdAt }) => now - createdAt >= longestMs + 10 * MINUTE_MS).length > complete.length
+  const latest = new Map(tasks.toSorted((a, b) => a.createdAt - b.createdAt).map(task => [task.nodeId, task]))
+  const { complete = [], running = [] } = Object.groupBy(latest.values(), ({ state }) => state)
+  const minMs = Math.max(...complete.map(({ createdAt, stateAt }) => stateAt - createdAt)) + 10 * MINUTE_MS
+  return complete.length > 0 && running.filter(({ createdAt }) => now - createdAt >= minMs).length > complete.length
 }
 
 /**

@@ -106,20 +106,20 @@ export function formatShortageCause(
   return waiting[0] ?? ''
 }
 
-const joinCauses = (...causes: readonly string[]): string => causes.filter(Boolean).join(', and ')
+const joinCauses = (...causes: readonly string[]): string => [...new Set(causes)].filter(Boolean).join(', and ')
 
 /** Why a slot has lost its task, if the node of that task is the reason. Otherwise `''`. */
 function explainLoss(slot: Slot, cluster: NodeIndex): string {
   const [task, old] = slot.tasks
   const condition = judgeSlot(slot)
-  if (task === undefined) return ''
-  if (condition === 'ended') return isTerminal(task.state) ? '' : explainEndByNode(task, cluster)
-  if (condition !== 'starting' || old === undefined || old.nodeId === '') return ''
-  const hasEndedEarlier = isTerminal(old.state) && task.createdAt - old.stateAt >= MAX_REPORT_DELAY_MS
-  return hasEndedEarlier ? '' : explainEndByNode(old, cluster)
+  if (task && condition === 'ended' && !isTerminal(task.state)) return explainEndByNode(task, cluster)
+  if (!task || !old?.nodeId || condition !== 'starting') return ''
+  // A task on a lost node stays Running. Its last update is the moment when Swarm gave it up.
+  const lostAt = isTerminal(old.state) ? old.stateAt : old.updatedAt
+  return task.createdAt - lostAt < MAX_REPORT_DELAY_MS ? explainEndByNode(old, cluster) : ''
 }
 
-/** What has happened to the node of a task that has just ended: `w1 is down`. `''` if nothing has. */
+/** What has happened to the node of a lost task: `w1 is down`. `''` if nothing has. */
 export function explainEndByNode(task: Task, cluster: NodeIndex): string {
   const name = formatNodeName(task.nodeId, cluster)
   const node = cluster.nodeById.get(task.nodeId)?.node
@@ -155,11 +155,9 @@ function formatCause(
     case 'failing':
       return formatFailure(reason)
     case 'ended': {
-      const end = [isSlow && isTerminal(reason.state) && capitalise(reason.state), formatFailure(reason)]
-        .filter(Boolean)
-        .join(', ')
-      const cause = joinCauses(end, findRestartRule(reason.state, service))
-      return isSlow ? `${name} is not restarted${isJob(service) ? ' for now' : ''}${cause && `: ${cause}`}` : cause
+      const cause = joinCauses(formatFailure(reason), findRestartRule(reason.state, service))
+      if (!isSlow) return cause
+      return `${name} is not restarted${isJob(service) ? ' for now' : ''}: ${cause || capitalise(reason.state)}`
     }
     case 'no-task':
       return ''
@@ -171,8 +169,7 @@ function formatCause(
 /** The setting that keeps Swarm from replacing a task that has ended in this state; `''` if there is none. */
 function findRestartRule(state: Task['state'], service: Service): string {
   if (isLeftEnded(state, service)) return `the restart condition is ${service.restartCondition}`
-  const { maxAttempts } = service.settings.restart
-  return maxAttempts === 0 ? '' : `max_attempts is ${maxAttempts}`
+  return service.settings.restart.maxAttempts === 0 ? '' : 'max_attempts is used up'
 }
 
 /**

@@ -215,8 +215,7 @@ function explainShortage(finding: FindingOf<'short'>): readonly string[] {
 
 function explainNoRestart({ lastTask, serviceKind, spec }: FindingOf<'short'>): string {
   if (lastTask === null) return ''
-  if (isLeftEnded(lastTask.state, spec))
-    return `Swarm doesn't restart it: the restart condition is ${spec.restartCondition}`
+  if (isLeftEnded(lastTask.state, spec)) return "Swarm doesn't restart it by itself"
   const { maxAttempts, windowMs } = spec.settings.restart
   if (maxAttempts === 0) return ''
   const span =

@@ -31,7 +31,7 @@ test('a service that Swarm does not restart is not in a crash loop', () => {
     adviceFor({ restartCondition: 'on-failure', maxAttempts: 2 }, { state: 'failed', error, exitCode: 1 }),
     [
       'short',
-      `web: 0 of 1 running; web.1 is not restarted: Failed, ${error}`,
+      `web: 0 of 1 running; web.1 is not restarted: ${error}, and max_attempts is used up`,
       'The service is down. Swarm stopped restarting it after 2 attempts (max_attempts). Every move counts, and without --restart-window none expires',
       'Read its logs',
       'Fix the cause, then force an update',
@@ -43,8 +43,8 @@ test('a service that Swarm does not restart is not in a crash loop', () => {
     adviceFor({ restartCondition: 'none', ports: [{ PublishedPort: 80 }] }, { state: 'complete', exitCode: 0 }),
     [
       'short',
-      'web: 0 of 1 running; web.1 is not restarted: Complete, exit code 0',
-      "The service is down. Swarm doesn't restart it: the restart condition is none",
+      'web: 0 of 1 running; web.1 is not restarted: exit code 0, and the restart condition is none',
+      "The service is down. Swarm doesn't restart it by itself",
       'If it should keep running, restart it after every exit',
       'docker service update --restart-condition any web',
     ],

@@ -210,3 +210,9 @@ test('a scrubbed mount has its data in the same kind of place', () => {
     )
   }
 })
+
+test('a scheduler keeps its service if the label has the value 1', () => {
+  const services = [apiService({ name: 'backup', labels: { 'swarm.cronjob.enable': '1' } })]
+  const [service] = readingIn(scrubbed(recordedWhole(apiReading({ services })))).services
+  assert.equal(service.Spec.Labels['swarm.cronjob.enable'], '1')
+})

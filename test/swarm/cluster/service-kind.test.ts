@@ -71,6 +71,23 @@ const CASES: readonly (readonly [string, Fields, readonly TaskDates[], string])[
     [ran(MINUTE_MS), running(11 * MINUTE_MS - 1), running(11 * MINUTE_MS - 1)],
     'one-shot',
   ],
+  [
+    'global, and a task has completed there before',
+    GLOBAL,
+    [
+      { ...ran(MINUTE_MS), nodeId: 'w1' },
+      { ...ran(MINUTE_MS, 'complete', HOUR_MS), nodeId: 'w1' },
+      running(11 * MINUTE_MS),
+      running(11 * MINUTE_MS),
+    ],
+    'server',
+  ],
+  [
+    'global, and slow on a node that has joined',
+    GLOBAL,
+    [ran(MINUTE_MS), ran(MINUTE_MS), running(50 * MINUTE_MS)],
+    'one-shot',
+  ],
   ['global, and slower on one of two nodes', GLOBAL, [ran(MINUTE_MS), running(50 * MINUTE_MS)], 'one-shot'],
   [
     'global, and slower on one node after failures',
@@ -134,7 +151,8 @@ const CASES: readonly (readonly [string, Fields, readonly TaskDates[], string])[
 ]
 
 for (const [name, fields, tasks, kind] of CASES) {
-  test(`${name}: ${kind}`, () => assert.equal(findServiceKind(serviceWith(fields), tasks, 3 * HOUR_MS), kind))
+  const placed = tasks.map((task, index) => ({ nodeId: `node${index}`, ...task }))
+  test(`${name}: ${kind}`, () => assert.equal(findServiceKind(serviceWith(fields), placed, 3 * HOUR_MS), kind))
 }
 
 test('the spec alone decides for some servers', () => {

@@ -216,14 +216,14 @@ test('the cause of a shortage contains the state, the exit code and the node', (
   }
   const ended = { node: 'w1', desired: 'shutdown' } as const
   const error = 'task: non-zero exit (137)'
-  assert.equal(textOf({ ...ended, state: 'complete', exitCode: 0 }), '; api.1 is not restarted: Complete, exit code 0')
+  assert.equal(textOf({ ...ended, state: 'complete', exitCode: 0 }), '; api.1 is not restarted: exit code 0')
   assert.equal(
     textOf({ ...ended, state: 'failed', exitCode: 137, error }),
-    `; api.1 is not restarted: Failed, ${error}, killed (SIGKILL), often out of memory`,
+    `; api.1 is not restarted: ${error}, killed (SIGKILL), often out of memory`,
   )
   assert.equal(
     textOf({ ...ended, state: 'rejected', error: 'No such image: web:9' }),
-    '; api.1 is not restarted: Rejected, No such image: web:9',
+    '; api.1 is not restarted: No such image: web:9',
   )
   assert.equal(textOf({ node: 'w1', state: 'preparing' }), '; api.1 is still Preparing on w1')
   assert.equal(textOf({ node: 'w1', state: 'preparing', createdAgoMs: 5_000 }), '')

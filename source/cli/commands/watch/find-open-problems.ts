@@ -5,7 +5,7 @@ import { observedContextOf } from '../../../dashboard/state/diagnosis-context.ts
 import { explainFailure, explainOtherManagers } from '../../../dashboard/state/explain-failure.ts'
 import { haveAllHostsFailed } from '../../../dashboard/state/hosts.ts'
 import { MAX_STEP_DOWN_MS } from '../../../dashboard/state/lost-quorum.ts'
-import { isElectionImpossible, isLeaderUncertain } from '../../../dashboard/state/manager-states.ts'
+import { isElectionImpossible, isLeaderUncertain, listKnownManagers } from '../../../dashboard/state/manager-states.ts'
 import type { Reading } from '../../../dashboard/state/observations.ts'
 import { findAwaitedManager } from '../../../dashboard/state/planned-outage.ts'
 import type { Settings, State } from '../../../dashboard/state/state.ts'
@@ -24,7 +24,7 @@ import {
   type SwarmProblem,
   type SwarmProblemObject,
 } from '../../../swarm/doctor/verdict.ts'
-import { createNoLeaderProblem, explainNeededManagers, formatKindAndName } from '../../../swarm/status-report.ts'
+import { explainNeededManagers, formatKindAndName } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
 import { joinSummary, listAbsentManagers, listFailureClues, listNodeEffects, listServiceClauses } from './summary.ts'
 import { followCrashLoops, isNormalStart, isOnlyRecycling, onlyWaitsForLostNodes } from './unsettled-services.ts'
@@ -98,7 +98,6 @@ function findProblems(
   const { starts = [], troubles = [] } = Object.groupBy(byKey, ([, all]) =>
     all.every(problem => isNormalStart(problem, cluster)) ? 'starts' : 'troubles',
   )
-  const hasProblem = ({ node }: ClusterNode): boolean => byKey.has(nodeKey(node.id))
   const problems = troubles.flatMap(([key, all]): OpenProblem | [] => {
     const [worst] = all
     if (worst === undefined) return []
@@ -118,7 +117,7 @@ function findProblems(
       summary: joinSummary(maintenance, ...listSummaryClauses(all, state, blockers, cluster)),
       minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
       ...(entry !== undefined && hasTaskStuckOnError(entry) && { hasTaskStuckOnError: true }),
-      ...(entry !== undefined && onlyWaitsForLostNodes(all, entry, cluster, hasProblem) && { isDeferred: true }),
+      ...(entry !== undefined && onlyWaitsForLostNodes(all, entry, state) && { isDeferred: true }),
       ...(cause && { causeKey: nodeKey(cause.node.id) }),
     }
   })
@@ -126,10 +125,7 @@ function findProblems(
   return { problems, starting }
 }
 
-/**
- * A node whose tasks are unknown is only a tip in its first minute. Its alert replaces those of their services. An
- * unreachable manager is a problem already.
- */
+/** Whether the problem is the tip about a node that does not report its tasks. An unreachable manager needs no second line. */
 function isSilentNode({ object, kinds }: SwarmProblem, { nodeById, quorum }: Cluster): boolean {
   const id = findObjectId(object)
   const hasUnknownTasks = (nodeById.get(id)?.unknown ?? 0) > 0
@@ -214,7 +210,7 @@ function findNoDataProblem(state: State, machine: string, silentMs: number): Ope
   return { ...problem, object: 'engine', kinds, key: needsOwnAlert ? `login to ${key}` : key, needsOwnAlert }
 }
 
-/** Whether the data has stopped, and it is certain that the reason is no election. */
+/** Whether the data has stopped, and the reason is a lost quorum, not an election. */
 function isQuorumGone(state: State): boolean {
   const { link } = state.swarm.polling
   if (link.kind === 'no-leader' && link.phase === 'no-quorum') return true
@@ -242,14 +238,10 @@ function explainNoData(state: State, silentMs: number): Pick<OpenProblem, 'text'
     const [failure, advice] = [explainFailure(state, link.problem), explainOtherManagers(state)]
     return { text: joinClauses(failure, maintenance ?? advice), summary: summarize(`No data. ${failure}`, advice) }
   }
-  if (isQuorumGone(state)) {
-    const advice = explainNeededManagers((link.kind === 'no-leader' && link.problem?.managers?.length) || null)
-    const { text } = createNoLeaderProblem(joinClauses(...absent, maintenance ?? advice))
-    return { text, summary: summarize('The swarm has no leader', advice) }
-  }
   const duration = formatShortDuration(silentMs)
+  const noLeader = isQuorumGone(state) ? 'The swarm has no leader' : `The swarm has had no leader for ${duration}`
   const [fact, advice] = isLeaderMissing(state)
-    ? [`The swarm has had no leader for ${duration}`, 'check that more than half of its managers are up and connected']
+    ? [noLeader, explainNeededManagers(listKnownManagers(state).length || null)]
     : [`No data for ${duration}`, 'check the engine and the connection to it']
   return { text: joinClauses(fact, ...absent, maintenance ?? advice), summary: summarize(fact, advice) }
 }

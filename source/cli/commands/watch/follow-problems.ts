@@ -20,7 +20,7 @@ export type OpenProblem = {
   readonly causeKey?: string
   /** Applies even if the user chose a shorter duration. Left out: 0. */
   readonly minDurationMs?: number
-  /** Its time counts, but its alert does not begin yet. */
+  /** Swarm is about to repair it, so no alert begins. The time still counts, in case the repair fails. */
   readonly isDeferred?: boolean
   /** How long it had lasted when it was found. Left out: 0. */
   readonly lastedMs?: number

@@ -4,8 +4,10 @@
  * may wake a person.
  */
 
+import { displayNow } from '../../../dashboard/state/clock.ts'
+import type { State } from '../../../dashboard/state/state.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { hasTaskStuckOnError, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
+import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
 import { findProblemSlots } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition, isRecycling, judgeSlot } from '../../../swarm/cluster/slot-condition.ts'
@@ -39,14 +41,12 @@ export function isNormalStart({ object, kind, severity, isStarting }: SwarmProbl
 
 /**
  * Whether a service still runs, and lacks only the tasks of nodes that were just lost. Swarm replaces them when it has
- * marked their node as Down, which takes about 30 s after an election. `hasProblem`: whether a node gets its own alert.
+ * marked their node as Down, which takes about 30 s after an election. Each such node gets an alert.
  */
-export function onlyWaitsForLostNodes(
-  problems: readonly SwarmProblem[],
-  entry: ClusterService,
-  cluster: Cluster,
-  hasProblem: (node: ClusterNode) => boolean,
-): boolean {
+export function onlyWaitsForLostNodes(problems: readonly SwarmProblem[], entry: ClusterService, state: State): boolean {
+  const { reading, statusTimes } = state.swarm
+  if (reading === null || entry.running === 0) return false
+  const { cluster } = reading
   const isOnlyShort = problems.every(({ kinds }) => kinds.every(kind => kind === 'short' || kind === 'pending'))
   const nodes = listDownSlots(entry).map(slot =>
     judgeSlot(slot) === 'starting'
@@ -54,10 +54,12 @@ export function onlyWaitsForLostNodes(
       : findBlocker(slot, entry.service, cluster)?.node,
   )
   const isJustLost = ({ node, isAbsent }: ClusterNode): boolean =>
-    isAbsent && (node.state !== 'down' || cluster.snapshot.takenAt - node.updatedAt < SLOW_STARTUP_MS)
-  const isCovered = nodes.length > 0 && nodes.every(node => node != null && isJustLost(node) && hasProblem(node))
-  return entry.running > 0 && isOnlyShort && isCovered
+    isAbsent && (node.state !== 'down' || displayNow(state) - (statusTimes.nodes[node.id]?.stateSince ?? 0) < REPAIR_MS)
+  return isOnlyShort && nodes.length > 0 && nodes.every(node => node != null && isJustLost(node))
 }
+
+/** The time that Swarm gets to replace the tasks of a node after it has marked it as Down. */
+const REPAIR_MS = 30_000
 
 /** Whether a service lacks only workers that recycle themselves. In a large pool, one of them is always starting. */
 export const isOnlyRecycling = (entry: ClusterService): boolean => listDownSlots(entry).every(isRecycling)

@@ -101,7 +101,8 @@ test('an election is reported only after 60 s, and once', () => {
   assert.deepEqual(changes, [])
   app.refuse(100)
   read(31)
-  const text = 'The swarm has had no leader for 60 s; check that more than half of its managers are up and connected'
+  const text =
+    'The swarm has had no leader for 60 s; 2 of its 3 managers must be up and connected; start or reconnect the others'
   assert.deepEqual(changes, [`160 begin critical quorum: ${text}`, `231 end critical quorum: ${text}`])
   assert.deepEqual(kinds, ['no-leader', 'no-leader'])
 })
@@ -122,7 +123,7 @@ for (const [names, clause] of [
     read(1, withUnreachable(...names))
     app.refuse(100)
     read(31)
-    assert.match(summaries[0], new RegExp(`^The swarm has had no leader for \\d+ s; ${clause}check that more than`))
+    assert.match(summaries[0], new RegExp(`^The swarm has had no leader for \\d+ s; ${clause}2 of its 3 managers must`))
     assert.deepEqual(summaries.slice(1), ['The swarm has a leader again: m1'])
   })
 }
@@ -163,11 +164,11 @@ describe('with one of three managers off, the loss of a second', () => {
     assert.deepEqual(listCritical(changes), ['11 begin critical quorum'])
   })
 
-  test('is reported if it is the leader, whose host refuses', () => {
+  test('is not assumed if the leader is lost, because the first may just have returned', () => {
     const { app, changes, read } = watch(['unix:///m1.sock', 'unix:///m3.sock'], { forMs: 10_000 })
     read(40, withUnreachable('m2'))
     app.pass(1000).fail(REFUSED).refuse(20)
-    assert.deepEqual(listCritical(changes), ['50 begin critical quorum'])
+    assert.deepEqual(listCritical(changes), [])
   })
 
   test('is not assumed in an election between the other two', () => {

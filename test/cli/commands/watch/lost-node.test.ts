@@ -105,6 +105,14 @@ describe('after a lost leader, a service alerts', () => {
     assert.match(alert.text, /^web: 3 of 4 running; node1 is down/)
   })
 
+  test('at that time even if the node is changed meanwhile', context => {
+    const seen = start(context, SLOW_SEED, { restart: { Delay: 300e9 } })
+    setHistoryLimit(seen.swarm, 1)
+    seen.swarm.strike('node1', 'poweroff')
+    seen.pass(60, 2).swarm.changeNode('node1', { Availability: 'drain' })
+    assert.ok(findAlert(seen.pass(20, 2), 'service web'))
+  })
+
   test('30 s after the election if it has a problem of its own', context => {
     const seen = start(context, SLOW_SEED)
     seen.swarm.simulator.world.images['web:2'] = { ...LOCAL_IMAGE, isMissing: true }
@@ -132,4 +140,17 @@ describe('the alert of a slow replacement names its cause:', () => {
       assert.match(seen.screen(), new RegExp(`✗ mail .* ${node} ${cause}, and mail.1 is still Starting on node`))
     })
   }
+})
+
+test('a node that was lost long ago is not the cause of a later start', context => {
+  const swarm = simulatedSwarm({ managers: 1, workers: 2, images: { 'mail:1': { startMs: [90_000, 90_000] } } })
+  swarm.create(serviceSpec('mail', { image: 'mail:1', constraints: ['node.role == worker'] }))
+  swarm.pass(100_000)
+  swarm.strike(swarm.nodes().find(({ ID }) => ID === swarm.tasks()[0].NodeID).Description.Hostname, 'poweroff')
+  for (const Replicas of [0, 1]) {
+    swarm.pass(3600_000)
+    swarm.changeService('mail', spec => ({ ...spec, Mode: { Replicated: { Replicas } } }))
+  }
+  const [{ text }] = new Onlookers(context, swarm).pass(50, 5).json().problems
+  assert.match(text, /^mail: 0 of 1 running; mail.1 is still Starting on node\d$/)
 })

@@ -147,12 +147,12 @@ test('the alert of a task that is not restarted names the restart condition, or 
   }
   assert.match(
     readAlert('done:1', { Condition: 'on-failure' }),
-    /shop.1 is not restarted: Complete, exit code 0, and the restart condition is on-failure$/,
+    /shop.1 is not restarted: exit code 0, and the restart condition is on-failure$/,
   )
   assert.match(readAlert('crash:3s', { Condition: 'none' }), /non-zero exit \(1\), and the restart condition is none$/)
   assert.match(
     readAlert('crash:3s', { Condition: 'any', MaxAttempts: 1 }),
-    /non-zero exit \(1\), and max_attempts is 1/,
+    /non-zero exit \(1\), and max_attempts is used up/,
   )
 })
 
@@ -167,7 +167,7 @@ test('a global on-failure service alerts ten minutes after one of three tasks ha
   const seen = new Onlookers(context, swarm).pass(660, 30)
   assert.deepEqual([seen.alerts, seen.status().code], [[], 0])
   assert.deepEqual([seen.pass(60, 10).alerts, seen.status().code], [['begin degraded service agent'], 1])
-  assert.match(seen.notices[0].alert.text, /^agent: 2 of 3 running; agent.node\d is not restarted: Complete/)
+  assert.match(seen.notices[0].alert.text, /^agent: 2 of 3 running; agent.node\d is not restarted: exit code 0/)
 })
 
 describe('the alert of a crash loop', () => {

@@ -10,7 +10,7 @@ test('the borders have the tabs, the position and the number of nodes that were 
   const lines = renderScreen(troubled().state, 13)
   assert.equal(lines[0], '┏━ [Doctor 11] What if Network ━ 1-4 of 11 ━┓')
   assert.equal(lines[6], '┗━ disk and clock read on 0 of 4 nodes ━┛')
-  assert.equal(lines[8], '│ ✗ web: 0 of 2 running; web.2 is not restarted: Rejected, No such image: web:1 │')
+  assert.equal(lines[8], '│ ✗ web: 0 of 2 running; web.2 is not restarted: No such image: web:1 │')
 })
 
 test('the explanation follows the selection and starts in the same row', () => {
