@@ -31,6 +31,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     // Each of these takes as long as five or more fast files.
     'cli/commands/render/render-cast',
     'cli/commands/render/render-tape',
+    'cli/commands/watch/lost-node',
     'dashboard/cloud-names',
     'dashboard/features/deploy/deploy',
     'dashboard/features/edit/edit-form',
