@@ -19,7 +19,7 @@ import { onRecordingStarted, onRecordingStopped } from './features/history/recor
 import { onMomentFound, onMomentNotFound } from './features/history/seek.ts'
 import { dropRevealedValues } from './features/inspect/drop-revealed-values.ts'
 import { onProgramClosed } from './features/inspect/inspect-keys.ts'
-import { onLogReceived, onLogStreamsChanged } from './features/logs/follow-log.ts'
+import { closeUnwantedLog, onLogReceived, onLogStreamsChanged } from './features/logs/follow-log.ts'
 import { onFileSaved } from './features/logs/log-keys.ts'
 import { advanceMaintenance, onMaintenanceSaved, selectNodeInTurn } from './features/maintenance/advance-maintenance.ts'
 import { onMaintenanceLoaded, setAwaitedManager } from './features/maintenance/maintenance-file.ts'
@@ -115,6 +115,7 @@ const AFTER_EACH_EVENT: readonly Transition<[before: State, event: AppEvent]>[] 
   advanceMaintenance,
   cancelUnwantedPlan,
   cancelUnwantedLookup,
+  closeUnwantedLog,
   selectCreatedSecret,
   // After `advanceMaintenance`, which may go on to the next node.
   selectNodeInTurn,

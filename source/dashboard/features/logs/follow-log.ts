@@ -23,26 +23,25 @@ import type { State } from '../../state/state.ts'
 const TAIL_PER_TASK = 500
 const TOTAL_TAIL = 5000
 
-/** Opens the log of the current screen, follows changes of its subject, and closes it when the screen is left. */
+/** Opens the log of the current screen, and follows changes of its subject. */
 export function followLogIfDue(state: State): Step {
   const { log } = state.swarm
   const subject = wantedSubject(state)
-  if (subject === null) return log === null ? stay(state) : closeLog(state)
-  if (log === null || !isSameSubject(log.subject, subject) || log.since !== logOptionsOf(state).since) {
-    return openLog(state, subject)
-  }
-  return updateFollowedLog(nameWriters(state, log), log)
+  if (subject === null) return stay(state)
+  return log === null ? openLog(state, subject) : updateFollowedLog(nameWriters(state, log), log)
 }
 
-/** When `followLogIfDue` has something to do, milliseconds since 1970. */
-export function logDueAt(state: State): number {
+/** When `followLogIfDue` has a log to open, milliseconds since 1970. */
+export const logDueAt = (state: State): number =>
+  state.swarm.log === null && wantedSubject(state) !== null ? state.now : Number.POSITIVE_INFINITY
+
+/** Closes a log that the screen no longer shows. It does not wait for a timer, or a frame would mix two logs. */
+export function closeUnwantedLog(state: State): Step {
   const { log } = state.swarm
+  if (log === null) return stay(state)
   const subject = wantedSubject(state)
-  const isUpToDate =
-    subject === null
-      ? log === null
-      : log !== null && isSameSubject(log.subject, subject) && log.since === logOptionsOf(state).since
-  return isUpToDate ? Number.POSITIVE_INFINITY : state.now
+  const isWanted = subject !== null && isSameSubject(log.subject, subject) && log.since === logOptionsOf(state).since
+  return isWanted ? stay(state) : { state: withSwarm(state, { log: null }), effects: [{ kind: 'unfollow-logs' }] }
 }
 
 /** Drops lines of an earlier request. */
@@ -64,10 +63,6 @@ export function onLogStreamsChanged(state: State, requestId: number, streams: re
 function wantedSubject(state: State): LogSubject | null {
   const { screen } = currentView(state)
   return screen.kind === 'logs' && state.swarm.reading !== null && !lacksTasks(state) ? (screen.ref ?? null) : null
-}
-
-function closeLog(state: State): Step {
-  return { state: withSwarm(state, { log: null }), effects: [{ kind: 'unfollow-logs' }] }
 }
 
 function openLog(state: State, subject: LogSubject): Step {

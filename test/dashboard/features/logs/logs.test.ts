@@ -139,6 +139,14 @@ describe('reading a log', () => {
     assert.deepEqual([none, all], ['', 'all'])
   })
 
+  test('drops the lines with the key that opens another log or time range, so that no frame has them under its title', () => {
+    for (const key of ['l', '2']) {
+      const app = receive(openLog(), logLines(3)).press(key)
+      assert.equal(app.state.swarm.log, null, key)
+      assert.equal(log(app.pass(0)).lineCount, 0, key)
+    }
+  })
+
   test('drops lines of an earlier request', () => {
     const app = openLog()
     const { requestId } = log(app)
