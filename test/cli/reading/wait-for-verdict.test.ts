@@ -236,6 +236,16 @@ test('status waits for a new leader if the last one reached no majority', async 
   assert.equal(printResult(context, status).code, 0)
 })
 
+test('status does not wait if the leader has lost a second manager after one that was Down', async context => {
+  const others = [
+    apiManager('m2', { reachability: 'unreachable', state: 'down' }),
+    apiManager('m3', { reachability: 'unreachable' }),
+  ]
+  const status = new Status()
+  await status.pass(() => status.app.answer({ nodes: [apiManager('m1', { isLeader: true }), ...others] }))
+  assert.deepEqual([printResult(context, status).code, status.notices], [2, []])
+})
+
 test('status does not count a discovered host without an answer as a failed manager', async () => {
   const others = ['m2', 'm3'].map(name => apiManager(name, { reachability: 'unreachable' }))
   const found = ['m1', '10.0.0.2', '10.0.0.3']

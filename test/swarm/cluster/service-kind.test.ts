@@ -114,7 +114,7 @@ const CASES: readonly (readonly [string, Fields, readonly TaskDates[], string])[
     [],
     'cron',
   ]),
-  ...['0', 'yes', ''].map(value => [
+  ...['0', 'yes', 'tRuE', ''].map(value => [
     `the value "${value}" for a scheduler`,
     { ...NEVER, labels: { 'swarm.cronjob.enable': value } },
     [],

@@ -124,20 +124,29 @@ describe('after a lost leader, a service alerts', () => {
   })
 })
 
+function restartEngine(swarm, node: string): void {
+  swarm.strike(node, 'stop')
+  swarm.pass(4000)
+  swarm.strike(node, 'start')
+}
+
 describe('the alert of a slow replacement names its cause:', () => {
-  for (const [title, strike, cause] of [
-    ['a dead node', (swarm, node) => swarm.strike(node, 'poweroff'), 'is down'],
-    ['a drain', (swarm, node) => swarm.changeNode(node, { Availability: 'drain' }), 'is drained'],
+  for (const [title, strike, template] of [
+    ['a dead node', (swarm, node) => swarm.strike(node, 'poweroff'), 'NODE is down'],
+    ['a drain', (swarm, node) => swarm.changeNode(node, { Availability: 'drain' }), 'NODE is drained'],
+    ['a removed node', (swarm, node) => swarm.call('DELETE', `/nodes/${node}?force=true`), 'NODE was removed'],
+    ['a restarted engine', restartEngine, 'the engine of NODE restarted'],
   ]) {
     test(title, context => {
       const swarm = simulatedSwarm({ managers: 1, workers: 2, images: { 'mail:1': { startMs: [90_000, 90_000] } } })
       swarm.create(serviceSpec('mail', { image: 'mail:1', constraints: ['node.role == worker'] }))
       const seen = new Onlookers(context, swarm).pass(100, 20)
       const node = swarm.nodes().find(({ ID }) => ID === swarm.tasks()[0].NodeID).Description.Hostname
+      const cause = template.replace('NODE', node)
       strike(swarm, node)
       const { text, summary } = findAlert(seen.pass(70, 2), 'service mail').alert
-      assert.ok(text.startsWith(`mail: 0 of 1 running; ${node} ${cause}`) && summary.includes(text), summary)
-      assert.match(seen.screen(), new RegExp(`✗ mail .* ${node} ${cause}, and mail.1 is still Starting on node`))
+      assert.ok(text.startsWith(`mail: 0 of 1 running; ${cause}`) && summary.includes(text), summary)
+      assert.match(seen.screen(), new RegExp(`✗ mail .* ${cause}, and mail.1 is still Starting on node`))
     })
   }
 })
