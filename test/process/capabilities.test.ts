@@ -18,10 +18,23 @@ describe('the colour depth', () => {
       [{ TERM: 'linux' }, 16],
       [{ TERM: 'dumb' }, 1],
       [{ TERM: 'xterm-256color', NO_COLOR: '' }, 256],
+      [{ TERM: 'alacritty', FORCE_COLOR: '0' }, 1],
+      [{ TERM: 'alacritty', FORCE_COLOR: '1' }, 16],
+      [{ TERM: 'xterm-256color', FORCE_COLOR: '1' }, 256],
+      [{ TERM: 'xterm', FORCE_COLOR: '2' }, 256],
+      [{}, 1],
     ]
     for (const [environment, depth] of table) {
       assert.equal(detectTerminal(options, environment, stream).depth, depth, JSON.stringify(environment))
     }
+  })
+
+  test('is 256 over SSH, where only TERM is set, unless that terminal is known to have fewer', () => {
+    const depthOf = TERM => detectTerminal(options, { TERM }, stream).depth
+    const modern = 'alacritty foot wezterm tmux xterm-ghostty xterm-kitty xterm-direct putty screen.xterm-256color'
+    for (const name of modern.split(' ')) assert.equal(depthOf(name), 256, name)
+    const old = 'vt100 ansi cons25 rxvt rxvt-unicode xterm-color xterm-16color screen-bce screen.linux'
+    for (const name of old.split(' ')) assert.equal(depthOf(name), 16, name)
   })
 
   test('is 1 if colours are disabled or the output is not a terminal', () => {
