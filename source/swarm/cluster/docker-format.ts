@@ -167,31 +167,28 @@ export function formatAgeInMinutes(at: number, now: number): string {
 
 export const AGE_WIDTH = SHORT_DURATION_WIDTH + ' ago'.length
 
-/** The PORTS column of a task: its host-mode ports. Source: docker/cli cli/command/task/formatter.go (Ports). */
-export const formatTaskPorts = ({ ports }: Task): string =>
-  ports.map(port => `*:${port.published}->${port.target}/${port.protocol}`).join(',')
-
 /**
- * The PORTS column of a service: its ingress ports, with adjacent ports merged into ranges.
+ * The PORTS column of a service or a task, with adjacent ports merged into ranges. Unlike the docker CLI, it has the
+ * host ports of a service too.
  * Source: docker/cli cli/command/service/formatter.go (Ports).
  */
-export const formatServicePorts = (service: Service): string => findPortRanges(service).map(formatPortRange).join(', ')
+export const formatPorts = (owner: Service | Task): string => findPortRanges(owner).map(formatPortRange).join(', ')
 
-/** Only the published side: `:80 :443 :53/udp`. */
+/** Only the published side: `:80 :443 :53/udp host:8081`. */
 export const formatPublishedPorts = (service: Service): string =>
   findPortRanges(service)
     .map(
-      ({ published, lastPublished, protocol }) =>
-        `:${formatRange(published, lastPublished)}${protocol === 'tcp' ? '' : `/${protocol}`}`,
+      ({ published, lastPublished, protocol, mode }) =>
+        `${mode === 'host' ? 'host' : ''}:${formatRange(published, lastPublished)}${protocol === 'tcp' ? '' : `/${protocol}`}`,
     )
     .join(' ')
 
-function findPortRanges({ ports }: Service): readonly PortRange[] {
-  const ingress = ports
-    .filter(port => port.mode === 'ingress' && port.published > 0)
+function findPortRanges({ ports }: Service | Task): readonly PortRange[] {
+  const published = ports
+    .filter(port => port.published > 0)
     .toSorted((a, b) => compareTexts(a.protocol, b.protocol) || a.published - b.published)
   const ranges: PortRange[] = []
-  for (const port of ingress) {
+  for (const port of published) {
     const last = ranges.at(-1)
     if (last !== undefined && extendsRange(last, port)) {
       ranges[ranges.length - 1] = { ...last, lastPublished: port.published, lastTarget: port.target }
@@ -208,12 +205,13 @@ function extendsRange(range: PortRange, port: Port): boolean {
   const isTargetRange = range.lastTarget !== range.target
   const targetStep = port.target - range.lastTarget
   const isNeighbour = port.published - range.lastPublished <= 1 && (targetStep === 0 || targetStep === 1)
-  return port.protocol === range.protocol && isNeighbour && !(isTargetRange && targetStep <= 0)
+  const isSameKind = port.protocol === range.protocol && port.mode === range.mode
+  return isSameKind && isNeighbour && !(isTargetRange && targetStep <= 0)
 }
 
 function formatPortRange(range: PortRange): string {
   const published = formatRange(range.published, range.lastPublished)
-  return `*:${published}->${formatRange(range.target, range.lastTarget)}/${range.protocol}`
+  return `${range.mode === 'host' ? 'host' : '*'}:${published}->${formatRange(range.target, range.lastTarget)}/${range.protocol}`
 }
 
 const formatRange = (first: number, last: number): string => (first === last ? `${first}` : `${first}-${last}`)

@@ -98,7 +98,7 @@ export function readTask(raw: ApiTask): Task {
     limit: readResources(asObject(spec.Resources).Limits),
     logDriver: readLogDriver(spec.LogDriver),
     containerId: asText(container.ContainerID),
-    ports: readPorts(asObject(status.PortStatus).Ports),
+    ports: dropRepeatedPorts(readPorts(asObject(status.PortStatus).Ports)),
     networkIds: readNetworkIds(task.NetworksAttachments),
     addresses: task.NetworksAttachments ? readAddresses(task.NetworksAttachments) : NONE,
     networkDrivers: readNetworkDrivers(task.NetworksAttachments),
@@ -192,3 +192,11 @@ export const formatNodeName = (nodeId: string, names: Omit<NameLookup, 'serviceB
 
 /** The ID becomes part of a command line, so it has to be one. */
 export const hasContainer = ({ state, containerId }: Task): boolean => state === 'running' && /^\w+$/.test(containerId)
+
+/** The engine reports a host port once for IPv4 and once for IPv6. */
+const dropRepeatedPorts = (ports: readonly Port[]): readonly Port[] =>
+  ports.filter(
+    (port, index) =>
+      index ===
+      ports.findIndex(({ published, protocol }) => published === port.published && protocol === port.protocol),
+  )

@@ -6,7 +6,7 @@ import type { PanelDefinition, PaneProps } from '../../../source/dashboard/scree
 import { useTable } from '../../../source/dashboard/screens/panels/use-list.ts'
 import { screenOf } from '../../../source/dashboard/state/screen.ts'
 import type { ClusterService } from '../../../source/swarm/cluster/cluster.ts'
-import { formatServicePorts } from '../../../source/swarm/cluster/docker-format.ts'
+import { formatPorts } from '../../../source/swarm/cluster/docker-format.ts'
 import { span } from '../../../source/text/row.ts'
 import { STRONG } from '../../../source/text/theme/theme.ts'
 
@@ -19,7 +19,7 @@ export const PORTS: PanelDefinition<ClusterService, 'ports'> = {
   fieldsOf: ({ service }) => ({ name: service.name }),
   columns: [
     { name: 'name', title: 'NAME', sortBy: row => row.service.name, cell: row => span(row.service.name, STRONG) },
-    { name: 'ports', title: 'PORTS', minWidth: 14, cell: row => span(formatServicePorts(row.service)) },
+    { name: 'ports', title: 'PORTS', minWidth: 14, cell: row => span(formatPorts(row.service)) },
   ],
   opens: ({ service }) => screenOf({ kind: 'service', id: service.id }),
   empty: 'No service publishes a port',

@@ -9,8 +9,8 @@ import {
   formatImageChange,
   formatImageDifference,
   formatManagerStatus,
+  formatPorts,
   formatReplicas,
-  formatServicePorts,
   formatTaskState,
 } from '../../../source/swarm/cluster/docker-format.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks, NOW } from '../../helpers/builders/api.ts'
@@ -36,7 +36,7 @@ test('REPLICAS shows running replicas, and the completions of a job', () => {
   for (const [overrides, text] of cases) assert.equal(formatReplicas(serviceWith(overrides, tasks), 0), text)
 })
 
-test('PORTS has the format of docker service ls', () => {
+test('PORTS has the format of docker service ls, and marks host ports', () => {
   const port = (published: number, target: number, more: Partial<ApiPort> = {}): ApiPort => ({
     Protocol: 'tcp',
     PublishedPort: published,
@@ -51,9 +51,11 @@ test('PORTS has the format of docker service ls', () => {
     [[port(80, 80), port(443, 443)], '*:80->80/tcp, *:443->443/tcp'],
     [[port(53, 53, { Protocol: 'udp' }), port(53, 53)], '*:53->53/tcp, *:53->53/udp'],
     [[port(8080, 80), port(8081, 80)], '*:8080-8081->80/tcp'],
-    [[port(9000, 90, { PublishMode: 'host' })], ''],
+    [[port(9000, 90, { PublishMode: 'host' })], 'host:9000->90/tcp'],
+    [[port(80, 80), port(81, 81, { PublishMode: 'host' })], '*:80->80/tcp, host:81->81/tcp'],
+    [[port(0, 90, { PublishMode: 'host' })], ''],
   ]
-  for (const [ports, text] of cases) assert.equal(formatServicePorts(serviceWith({ ports }).service), text)
+  for (const [ports, text] of cases) assert.equal(formatPorts(serviceWith({ ports }).service), text)
 })
 
 test('an image is shown without its digest', () => {

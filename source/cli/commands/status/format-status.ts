@@ -8,10 +8,10 @@ import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluste
 import {
   formatImage,
   formatManagerStatus,
+  formatPorts,
   formatReplicas,
   formatRunningTasks,
   formatServiceMode,
-  formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
 import { formatTaskTotal } from '../../../swarm/cluster/shortage.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
@@ -93,7 +93,7 @@ const serviceColumns = (cluster: Cluster): readonly PrintedColumn<ClusterService
   { title: 'REPLICAS', cell: entry => formatReplicas(entry, cluster.snapshot.takenAt) },
   { title: 'IMAGE', cell: ({ service }) => formatImage(service.image) },
   { title: 'UPDATE', cell: entry => formatUpdate(entry, cluster) },
-  { title: 'PORTS', cell: ({ service }) => formatServicePorts(service) },
+  { title: 'PORTS', cell: ({ service }) => formatPorts(service) },
 ]
 
 function formatUpdate(entry: ClusterService, cluster: Cluster): string {

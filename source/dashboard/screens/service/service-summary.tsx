@@ -8,9 +8,9 @@ import {
   formatIdleReason,
   formatImage,
   formatOwnLabels,
+  formatPorts,
   formatReplicas,
   formatServiceMode,
-  formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
 import { findSuspectPeer } from '../../../swarm/cluster/down-peers.ts'
 import { hasNoNode } from '../../../swarm/cluster/placement.ts'
@@ -57,7 +57,7 @@ export function ServiceSummary({ height, shown }: SummaryPane): ReactNode {
   const width = state.ui.size.columns - BORDER_COLUMNS
   const counts = drawCounts(entry, cluster, problemsOf(state).get(entry.service.id))
   const image = keepTag(formatImage(entry.service.image), width - measure([counts, SEPARATOR]))
-  const spec = shown.includes('service-facts') ? [] : [span(image), span(formatServicePorts(entry.service))]
+  const spec = shown.includes('service-facts') ? [] : [span(image), span(formatPorts(entry.service))]
   const dockerCounts = span(explainDockerCounts(entry, cluster), QUIET)
   const load = findLoad(state, entry.service.name)
   const triedPorts = drawTriedPorts(state, entry.service.id)

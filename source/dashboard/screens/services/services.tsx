@@ -7,10 +7,10 @@ import {
   formatCompletions,
   formatIdleReason,
   formatImage,
+  formatPorts,
   formatPublishedPorts,
   formatRatio,
   formatServiceMode,
-  formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
 import { endsByItself } from '../../../swarm/cluster/service-kind.ts'
 import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
@@ -56,7 +56,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
     mode: service.mode.kind,
     image: service.image,
     state: service.update?.state ?? '',
-    port: formatServicePorts(service),
+    port: formatPorts(service),
     label: labelField(service.labels),
     problem: formatProblem(state, service.id),
   }),
@@ -109,8 +109,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       isMinor: state => !isOwnScreen(state) || state.ui.size.columns < MIN_WIDTH_FOR_DOCKER_TITLES,
       yieldsToNames: true,
       sortBy: ({ service }) => service.ports[0]?.published ?? 0,
-      cell: ({ service }, { state }) =>
-        span(isOwnScreen(state) ? formatServicePorts(service) : formatPublishedPorts(service)),
+      cell: ({ service }, { state }) => span(isOwnScreen(state) ? formatPorts(service) : formatPublishedPorts(service)),
     },
     {
       name: 'update',

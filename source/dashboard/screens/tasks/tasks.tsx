@@ -1,12 +1,7 @@
 import type { ReactNode } from 'react'
 import { capitalise } from '../../../basics/text.ts'
 import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
-import {
-  formatImage,
-  formatTaskPorts,
-  formatTaskState,
-  TASK_STATE_WIDTH,
-} from '../../../swarm/cluster/docker-format.ts'
+import { formatImage, formatPorts, formatTaskState, TASK_STATE_WIDTH } from '../../../swarm/cluster/docker-format.ts'
 import { describeTaskEnd, shortenTaskError } from '../../../swarm/cluster/task-end.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { removeDigest } from '../../../swarm/rules/images.ts'
@@ -131,7 +126,7 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
       isOptional: true,
       isMinor: true,
       sortBy: ({ task }) => task.ports[0]?.published ?? 0,
-      cell: ({ task }) => span(formatTaskPorts(task)),
+      cell: ({ task }) => span(formatPorts(task)),
     },
   ],
   opens: openTask,
