@@ -9,16 +9,17 @@ import { formatKey } from '../../state/key-groups.ts'
 import { isNonLatinKey, LAYOUT_NOTICE } from '../../state/keyboard-layout.ts'
 import type { OpenQuestion, RejectedKey } from '../../state/operations.ts'
 
-/** Marks the lines with new risks. One of them comes first, and the others follow the red lines. */
+/** Marks the lines with new risks. Red lines stay first, and the new ones lead their colour. */
 export function markNewRisks(open: OpenQuestion): Question {
   const { question } = open
   const risks = listHighlightedRisks(open)
   if (risks.length === 0) return question
   const mark = (lines: readonly Consequence[]): readonly Consequence[] => {
     const marked = lines.map(line => ({ ...line, isNew: risks.some(risk => describesRisk(line, risk)) }))
-    const first = marked.find(({ isNew }) => isNew)
-    if (first === undefined) return lines
-    return [...new Set([first, ...marked.filter(isRed), ...marked.filter(({ isNew }) => isNew), ...marked])]
+    const news = marked.filter(({ isNew }) => isNew)
+    return news.length === 0
+      ? lines
+      : [...new Set([...news.filter(isRed), ...marked.filter(isRed), ...news, ...marked])]
   }
   const summary = summariseQuestion(question)
   return { ...question, consequences: mark(question.consequences), summary: { ...summary, risks: mark(summary.risks) } }
@@ -36,7 +37,7 @@ export function questionRemarks(open: OpenQuestion): readonly Consequence[] {
   const isName = question.confirmation.kind === 'type'
   const news = formatUnmarkedNews(open)
   if (rejectedKey?.kind === 'overtaken') {
-    const reason = news === '' ? 'the first note is new' : `this is new: ${news}`
+    const reason = news === '' ? 'see the note marked NEW' : `this is new: ${news}`
     return [warning(`Not done yet, ${reason}${isName ? '' : '. Press y again to confirm'}`)]
   }
   return [
@@ -45,10 +46,11 @@ export function questionRemarks(open: OpenQuestion): readonly Consequence[] {
   ]
 }
 
-/** The details may have scrolled past their marked lines. */
+/** The details may have scrolled past their marked lines, or many red lines may stand before them. */
 function formatUnmarkedNews({ newRisks, question, hasDetails, scrollOffset }: OpenQuestion): string {
   if (newRisks === null) return ''
-  const details = scrollOffset === 0 ? question.consequences : []
+  const areMarksVisible = scrollOffset === 0 && question.consequences.filter(isRed).length <= MAX_RED_LINES_IN_SIGHT
+  const details = areMarksVisible ? question.consequences : []
   const lines = hasDetails ? details : summariseQuestion(question).risks
   const unmarked = newRisks.risks.filter(risk => !lines.some(line => describesRisk(line, risk)))
   // Another sentence may follow.
@@ -58,6 +60,8 @@ function formatUnmarkedNews({ newRisks, question, hasDetails, scrollOffset }: Op
   ]
   return more.length === 0 ? first : `${first}, and ${more.length} more`
 }
+
+const MAX_RED_LINES_IN_SIGHT = 2
 
 const warning = (text: string): Consequence => ({ weight: 'warning', text })
 

@@ -71,8 +71,8 @@ export function fitSettings(consequences: readonly Consequence[], height: number
 }
 
 /**
- * The risks in at most `height` rows. Yellow ones give way to red ones. Many red ones
- * are cut to one row each before any is left out. The last row counts the risks that are left out.
+ * The risks in at most `height` rows. Yellow ones give way to red ones, except for the first new one. Many red ones are
+ * cut to one row each before any is left out. The last row counts the risks that are left out.
  */
 export function fitRisks(risks: readonly Consequence[], height: number, countRows: CountRows): readonly Passage[] {
   const limit = (risk: Consequence, maxRows: number): Passage => ({ ...drawRisk(risk), maxRows })
@@ -80,15 +80,16 @@ export function fitRisks(risks: readonly Consequence[], height: number, countRow
   if (countRows(...whole) <= height) return whole
   const dangerCount = risks.filter(isRed).length
   let free = dangerCount === risks.length && dangerCount <= height ? height : height - 1
-  const shown: Passage[] = []
-  for (const [index, risk] of risks.entries()) {
-    const laterDangers = risks.slice(index + 1).filter(isRed).length
+  const byPriority = [...new Set([risks.find(({ isNew }) => isNew) ?? [], risks].flat())]
+  const shown = new Map<Consequence, Passage>()
+  for (const [index, risk] of byPriority.entries()) {
+    const laterDangers = byPriority.slice(index + 1).filter(isRed).length
     const passage = limit(risk, isRed(risk) || index === 0 ? Math.max(1, free - laterDangers) : height)
     free -= countRows(passage)
     if (free < 0) break
-    shown.push(passage)
+    shown.set(risk, passage)
   }
-  return [...shown, ...countRisks(risks.slice(shown.length))]
+  return [...risks.flatMap(risk => shown.get(risk) ?? []), ...countRisks(risks.filter(risk => !shown.has(risk)))]
 }
 
 function countRisks(hidden: readonly Consequence[]): readonly Passage[] {

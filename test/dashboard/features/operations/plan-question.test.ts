@@ -64,7 +64,7 @@ describe('a plan', () => {
     app.now += 400
     app.press('y').plan(outage)
     assert.deepEqual(app.asked(), [])
-    assert.match(app.remarks, /^Not done yet, the first note is new. Press y again to confirm$/)
+    assert.match(app.remarks, /^Not done yet, see the note marked NEW. Press y again to confirm$/)
     app.now += 1200
     assert.deepEqual(app.keepFresh().press('y').asked(), ['operate 0'])
   })
@@ -130,7 +130,7 @@ describe('a plan', () => {
     assert.equal(late.state.swarm.operations.question?.selectedAnswer, 'no')
     const overtaken = pause().plan(outage)
     overtaken.now += 400
-    assert.match(overtaken.press('y').remarks, /^Not done yet, the first note is new/)
+    assert.match(overtaken.press('y').remarks, /^Not done yet, see the note marked NEW/)
     assert.equal(overtaken.state.swarm.operations.question?.selectedAnswer, 'no')
   })
 

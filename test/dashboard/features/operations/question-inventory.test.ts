@@ -69,7 +69,7 @@ describe('the question about a drain', () => {
     assert.equal(isSent(Object.assign(waiting(), { askRegistry: () => 'pullable' }).answerInventory()), true)
     const refused = waiting().answerInventory().pass(1000)
     assert.equal(isSent(refused), false)
-    assert.match(frameOf(refused.state), /▲ NEW app may not start.*Not done yet, the first note is new/s)
+    assert.match(frameOf(refused.state), /▲ NEW app may not start.*Not done yet, see the note marked NEW/s)
   })
 
   test('needs a fresh yes after a worse answer of a node', () => {
