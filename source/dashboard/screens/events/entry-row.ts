@@ -1,14 +1,17 @@
+import { DAY_MS } from '../../../basics/time-units.ts'
 import { splitOffCause } from '../../../operations/consequences/consequence.ts'
 import { formatOperation } from '../../../operations/operation.ts'
 import { formatResultDetail, listShortResults } from '../../../operations/progress/result-detail.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { QUIET, weightLook } from '../../../text/theme/theme.ts'
-import { formatClockTime } from '../../state/calendar.ts'
+import { formatClockTime, formatDateTime } from '../../state/calendar.ts'
+import { displayNow } from '../../state/clock.ts'
 import { isInPause } from '../../state/journal.ts'
 import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
+import type { EventRow } from './event-rows.ts'
 
 /**
  * The cause of an event has no colour. If a command does not fit, the name of its operation replaces it: a part of a
@@ -17,7 +20,7 @@ import { typesetterOf } from '../../state/typesetting.ts'
 export function entryRow(state: State, entry: JournalEntry, gap: string, width: number): Row {
   const { measure, fitDomain, toPrintable } = typesetterOf(state)
   const { text, weight } = describeEntry(entry)
-  const time = span(`${formatEntryTime(entry, state.ui)}${gap}`, QUIET)
+  const time = span(`${formatEventTime(entry, state)}${gap}`, QUIET)
   const room = width - measure(time.text)
   const look = weightLook(weight)
   if (entry.kind === 'happening') {
@@ -38,5 +41,9 @@ export function entryRow(state: State, entry: JournalEntry, gap: string, width: 
   return [time, span(measure(command) <= room ? command : formatOperation(entry.operation), look)]
 }
 
-export const formatEntryTime = (entry: JournalEntry, { preferences }: State['ui']): string =>
-  isInPause(entry) ? 'in pause' : formatClockTime(entry.at, preferences.timeZone)
+/** The time of day. After a day it would be ambiguous, so the date stands before it. */
+export function formatEventTime(row: EventRow, state: State): string {
+  if (row.kind !== 'earlier' && isInPause(row)) return 'in pause'
+  const format = displayNow(state) - row.at < DAY_MS ? formatClockTime : formatDateTime
+  return format(row.at, state.ui.preferences.timeZone)
+}

@@ -1,6 +1,6 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { formatAgeInMinutes, formatShortImage } from '../../../swarm/cluster/docker-format.ts'
+import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import { groupByCause, toFailureFacts } from '../../../swarm/cluster/failure-series.ts'
 import { formatLoss, shortenPullError } from '../../../swarm/cluster/task-end.ts'
 import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
@@ -21,7 +21,7 @@ import { findChangeTime, listLastChanges, summariseLastChange } from '../service
 
 export type EventRow = JournalEntry | EarlierEvent
 
-/** An event before the first reading. `at`: by the swarm's clock. */
+/** An event before the first reading. */
 export type EarlierEvent = EarlierTaskEvent | EarlierChange
 
 /** The creation or the failure of a task. `lostTasks`: the tasks that were lost together with this one, itself included. */
@@ -36,20 +36,23 @@ type EarlierTaskEvent = {
 /** The last change of a service. Swarm keeps no older one. */
 type EarlierChange = { readonly kind: 'earlier'; readonly at: number; readonly service: Service }
 
-/** The journal, then the earlier events, the newest first. Only the events screen has routine events. */
+/** The journal and the earlier events by the journal's clock, the newest first. Only the events screen has routine events. */
 export function listEventRows(state: State): readonly EventRow[] {
   const { journal, reading, taskHistory } = state.swarm
   const isComplete = currentView(state).screen.kind === 'events'
   const entries = (isComplete ? newestFirst : withoutRoutine)(journal)
-  if (reading === null || (!isComplete && reading.cluster.snapshot.tasks.length > MAX_TASKS_ON_OVERVIEW)) return entries
-  return appendEvents(entries, listEarlierEvents(reading.cluster.services, taskHistory))
+  const hasEarlier = reading !== null && (isComplete || reading.cluster.snapshot.tasks.length <= MAX_TASKS_ON_OVERVIEW)
+  const earlier = hasEarlier ? listEarlierEvents(reading.cluster.services, taskHistory) : NO_EVENTS
+  const offsetSteps = Math.round((displayNow(state) - swarmNow(state)) / OFFSET_STEP_MS)
+  return mergeEvents(entries, earlier, offsetSteps * OFFSET_STEP_MS)
 }
 
 /** Sorting the events of more tasks would delay each reading. */
 const MAX_TASKS_ON_OVERVIEW = 2_000
 
-/** `at`: by the clock of the journal. */
-export const toSwarmTime = (state: State, at: number): number => at - displayNow(state) + swarmNow(state)
+const NO_EVENTS: readonly EarlierEvent[] = []
+/** The measured offset between the two clocks varies with each reading. The times on the screen must not. */
+const OFFSET_STEP_MS = 10_000
 
 export const formatEarlierEvent = (event: EarlierEvent, state: State): string =>
   'service' in event ? formatChange(event.service, state) : formatTaskEvent(event, state)
@@ -77,18 +80,19 @@ function formatTaskEvent({ task, isFailure, lostTasks }: EarlierTaskEvent, { swa
     : `${name} created${node} with ${formatShortImage(task.image)}`
 }
 
-export const formatEventAge = ({ at }: EarlierEvent, state: State): string => formatAgeInMinutes(at, swarmNow(state))
-
 const newestFirst = memoize((journal: readonly JournalEntry[]) => journal.toReversed())
 const withoutRoutine = memoize((journal: readonly JournalEntry[]) =>
   journal.filter(entry => !isRoutine(entry)).toReversed(),
 )
 
-const appendEvents = memoizeLast(
-  (entries: readonly JournalEntry[], events: readonly EarlierEvent[]): readonly EventRow[] =>
-    events.length === 0 ? entries : [...entries, ...events],
+const mergeEvents = memoizeLast(
+  (entries: readonly JournalEntry[], events: readonly EarlierEvent[], offsetMs: number): readonly EventRow[] =>
+    [...entries, ...events.map(event => ({ ...event, at: event.at + offsetMs }))].sort(
+      (one, other) => other.at - one.at,
+    ),
 )
 
+/** `at`: by the swarm's clock. */
 const listEarlierEvents = memoizeLast((services: readonly ClusterService[], history: TaskHistory) => {
   const events = services
     .flatMap(entry => [...observedTasksBySlot(history, entry).values()])
@@ -102,7 +106,7 @@ const listEarlierEvents = memoizeLast((services: readonly ClusterService[], hist
     const at = findChangeTime(service)
     return service.hasPreviousSpec && at < history.firstReadAt ? [{ kind: 'earlier', at, service }] : []
   })
-  return [...events.filter(event => !isLoss(event)), ...losses, ...changes].sort((one, other) => other.at - one.at)
+  return [...events.filter(event => !isLoss(event)), ...losses, ...changes]
 })
 
 /** The journal has the failure of each task that was seen before its end, however old the failure is. */

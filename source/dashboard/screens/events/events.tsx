@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { AGE_WIDTH } from '../../../swarm/cluster/docker-format.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { PLAIN, QUIET } from '../../../text/theme/theme.ts'
 import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
@@ -15,15 +14,8 @@ import { typesetterOf } from '../../state/typesetting.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
-import { entryRow, formatEntryTime } from './entry-row.ts'
-import {
-  type EarlierEvent,
-  type EventRow,
-  formatEarlierEvent,
-  formatEventAge,
-  listEventRows,
-  toSwarmTime,
-} from './event-rows.ts'
+import { entryRow, formatEventTime } from './entry-row.ts'
+import { type EarlierEvent, type EventRow, formatEarlierEvent, listEventRows } from './event-rows.ts'
 import { findEventObject, findEventScreen } from './event-target.ts'
 
 /** The events of the swarm and the user's operations, the newest first. */
@@ -34,14 +26,14 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
   command: { aliases: ['event', 'ev', 'timeline'], argument: null, description: 'events' },
   rows: listEventRows,
   idOf: row => (row.kind === 'earlier' ? idOfEarlierEvent(row) : String(row.number)),
-  fieldsOf: (row, state) =>
-    row.kind === 'earlier'
-      ? { name: formatEarlierEvent(row, state), time: formatEventAge(row, state) }
-      : {
-          name: [describeEntry(row).text, ...listCountedNames(row)].join(' '),
-          time: formatEntryTime(row, state.ui),
-        },
-  columns: [{ name: 'time', sortBy: ({ kind, at }, state) => (kind === 'earlier' ? at : toSwarmTime(state, at)) }],
+  fieldsOf: (row, state) => ({
+    name:
+      row.kind === 'earlier'
+        ? formatEarlierEvent(row, state)
+        : [describeEntry(row).text, ...listCountedNames(row)].join(' '),
+    time: formatEventTime(row, state),
+  }),
+  columns: [{ name: 'time', sortBy: ({ at }) => at }],
   preselected: ({ past }) => (past === null || past.foundEntry === null ? null : String(past.foundEntry)),
   isUnsettled: () => true,
   opens: (entry, { swarm: { reading } }) => (reading === null ? null : findEventScreen(entry, reading.cluster)),
@@ -85,18 +77,10 @@ export function measureEventsWidth(state: State, height: number): number {
 }
 
 function drawEvent(state: State, row: EventRow, width: number): Row {
-  if (row.kind === 'earlier') return drawEarlierEvent(state, row, width)
-  return entryRow(state, row, listEventRows(state).at(-1)?.kind === 'earlier' ? GAP_ABOVE_AGES : '  ', width)
+  if (row.kind !== 'earlier') return entryRow(state, row, GAP, width)
+  const time = formatEventTime(row, state) + GAP
+  const text = span(formatEarlierEvent(row, state), 'service' in row || row.isFailure ? PLAIN : QUIET)
+  return [span(time, QUIET), ...typesetterOf(state).fitDomain([text], width - time.length)]
 }
 
-const AGE_COLUMNS = AGE_WIDTH + 1
-/** The texts begin in the same column after times and after ages. */
-const GAP_ABOVE_AGES = ' '.repeat(AGE_COLUMNS - '00:00:00'.length)
-
-function drawEarlierEvent(state: State, event: EarlierEvent, width: number): Row {
-  const text = span(formatEarlierEvent(event, state), 'service' in event || event.isFailure ? PLAIN : QUIET)
-  return [
-    span(formatEventAge(event, state).padEnd(AGE_COLUMNS), QUIET),
-    ...typesetterOf(state).fitDomain([text], width - AGE_COLUMNS),
-  ]
-}
+const GAP = '  '
