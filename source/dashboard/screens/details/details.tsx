@@ -1,5 +1,5 @@
 import { Box } from 'ink'
-import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
+import type { ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { cutRows } from '../../../text/command.ts'
 import type { Passage } from '../../../text/passage.ts'
 import { BORDER_COLUMNS, BORDER_ROWS, TABLE_ROWS } from '../../components/area.ts'
@@ -9,12 +9,15 @@ import { Panel } from '../../components/panel.tsx'
 import { ListRows } from '../../components/table/list.tsx'
 import { formatPosition, listWidth } from '../../components/table/list-size.ts'
 import { Table } from '../../components/table/table.tsx'
+import { findNodeUsage } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import type { Detail, DetailPane, PanelDefinition } from '../panels/panel.ts'
 import { listColumns } from '../panels/table-columns.ts'
 import { countSlots } from '../slots/share-rows.ts'
 import { SlotsOfServices } from '../slots/slots-panel.tsx'
+import { NODE_TRENDS } from '../trends/node-trends.ts'
+import { LargeCharts } from '../trends/trend-chart.tsx'
 
 /** Facts in columns, below a text. */
 export function factsDetail(
@@ -79,3 +82,15 @@ export function slotsDetail(title: string, services: readonly ClusterService[]):
   const draw = (pane: DetailPane) => <SlotsOfServices {...pane} title={title} services={services} />
   return count === 0 ? [] : [{ name: 'slots', measure: () => BORDER_ROWS + count, draw }]
 }
+
+/** The used CPU and memory of a node over time. None unless the node is being measured. */
+export function usageChartsDetail(state: State, { node, name }: ClusterNode): readonly Detail[] {
+  const range = NODE_TRENDS.findRange(state)
+  if (range === null || node.state === 'down' || findNodeUsage(state, node.id) === null) return []
+  const draw = ({ width, height }: DetailPane) => (
+    <LargeCharts {...{ width, height, range }} list={NODE_TRENDS} row={{ id: node.id, name }} footer={[]} isDetail />
+  )
+  return [{ name: 'charts', isChart: true, measure: () => MIN_CHART_HEIGHT, draw }]
+}
+
+const MIN_CHART_HEIGHT = 9

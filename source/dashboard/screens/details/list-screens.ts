@@ -1,3 +1,4 @@
+import type { Area } from '../../components/area.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { type ScreenRef, serviceIdOfScreen } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -8,6 +9,7 @@ import { NETWORKS, networkRowFacts } from '../networks/networks.tsx'
 import { nodeDetails } from '../node/node-details.ts'
 import { NODES } from '../nodes/nodes.tsx'
 import { describeOperationRow, OPERATIONS_PANEL } from '../operations/operations.tsx'
+import { placeAlone } from '../panels/layout.ts'
 import { type Detail, type PanelDefinition, screenWith } from '../panels/panel.ts'
 import { findSelectedRow } from '../panels/rows.ts'
 import { listVisibleColumns } from '../panels/table-columns.ts'
@@ -18,7 +20,8 @@ import { STACKS } from '../stacks/stacks.tsx'
 import { selectedTaskDetails } from '../tasks/task-details.ts'
 import { TASKS } from '../tasks/tasks.tsx'
 import { VOLUMES, volumeFacts } from '../volumes/volumes.tsx'
-import { factsDetail, slotsDetail, tableDetail, textDetail } from './details.tsx'
+import { factsDetail, slotsDetail, tableDetail, textDetail, usageChartsDetail } from './details.tsx'
+import { addDetails } from './place-details.ts'
 
 /** The screen of a list, with the details of the selected row below it. */
 function screenWithDetails<T, Name extends string>(
@@ -32,9 +35,18 @@ function screenWithDetails<T, Name extends string>(
   return { ...screenWith(panel), details } as const
 }
 
-export const NODES_SCREEN = screenWithDetails(NODES, (state, entry) =>
-  nodeDetails(state, entry, listVisibleColumns(state, NODES, { width: state.ui.size.columns })),
-)
+const NODE_LIST = screenWithDetails(NODES, (state, entry) => [
+  ...nodeDetails(state, entry, listVisibleColumns(state, NODES, { width: state.ui.size.columns })),
+  ...usageChartsDetail(state, entry),
+])
+
+export const NODES_SCREEN = { ...NODE_LIST, hasCharts: hasNodeCharts } as const
+
+function hasNodeCharts(state: State, body: Area): boolean {
+  const { bands } = addDetails(state, { top: 0, bands: [[placeAlone(NODES, body)]] }, NODE_LIST.details)
+  return bands.flat().some(({ details }) => details?.at(-1)?.detail.isChart)
+}
+
 export const SERVICES_SCREEN = screenWithDetails(SERVICES, serviceDetails)
 export const MATRIX_SCREEN = screenWithDetails(MATRIX, serviceDetails)
 export const TASKS_SCREEN = { ...screenWith(TASKS), details: selectedTaskDetails } as const

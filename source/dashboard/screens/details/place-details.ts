@@ -34,7 +34,7 @@ function shareRows(details: readonly Detail[], room: Area): readonly Share[] {
   const wishes = details.map(detail => detail.measure(room.width))
   const heights = shareFairly(wishes, room.height)
   const isCrowded = heights.some((given, index) => given < Math.min(wishes[index] ?? 0, MIN_DETAIL_HEIGHT))
-  if (isCrowded) return shareRows(details.slice(0, -1), room)
+  if (isCrowded || (details.at(-1)?.isChart && sum(wishes) > room.height)) return shareRows(details.slice(0, -1), room)
   return details.map((detail, index) => {
     const height = (heights[index] ?? 0) + (index === details.length - 1 ? room.height - sum(heights) : 0)
     return { detail, height, hiddenRows: Math.max(0, (wishes[index] ?? 0) - height) }

@@ -115,6 +115,8 @@ export type Detail = {
   readonly name: string
   readonly measure: (width: number) => number
   readonly draw: (pane: DetailPane) => ReactNode
+  /** A chart is left out unless all details have the rows that they need. */
+  readonly isChart?: true
 }
 
 /** `offset`: the rows that are scrolled out of sight at the top. */

@@ -1,5 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import { DAY_MS } from '../../../basics/time-units.ts'
 import { joinRows, type Row, span } from '../../../text/row.ts'
 import { borderLook, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_COLUMNS, BORDER_ROWS, titleWidth } from '../../components/area.ts'
@@ -15,6 +16,7 @@ import { axisRow } from '../../components/slots/time-axis.ts'
 import { formatClockTime, formatDate } from '../../state/calendar.ts'
 import { isStale } from '../../state/last-known.ts'
 import type { State } from '../../state/state.ts'
+import { fixedWindowMs } from '../../state/time-window.ts'
 import { shortenName, typesetterOf } from '../../state/typesetting.ts'
 import { findScale, formatSpan, measureExtent, type Series, type TrendList, type TrendRow } from './series.ts'
 import { explainMarks, placeMarks } from './trend-marks.ts'
@@ -25,16 +27,21 @@ type LargeChartsProps = Area & {
   readonly row: TrendRow
   readonly range: TimeRange
   readonly footer: readonly Row[]
+  /**
+   * Below a list, whose selection changes the height. The charts always stand side by side there. They have no time axis,
+   * and the title names the start of a span that grows: otherwise each measurement of a still swarm would rewrite both.
+   */
+  readonly isDetail?: boolean
 }
 
 /** A chart for each series of the selected row, with its incidents. They stand side by side, unless the panel is high. */
-export function LargeCharts({ list, row, range, footer, width, height }: LargeChartsProps): ReactNode {
+export function LargeCharts({ list, row, range, footer, width, height, isDetail }: LargeChartsProps): ReactNode {
   const state = useDashboardState()
   const { glyphs, isCoarse } = useTypesetter()
   const all = list.listSeries(state, row.id, range)
   const incidents = list.listIncidents(state, row.id).filter(({ at }) => at > range.from)
   const innerHeight = height - BORDER_ROWS - footer.length
-  const across = innerHeight >= all.length * MIN_STACKED_HEIGHT ? 1 : all.length
+  const across = !isDetail && innerHeight >= all.length * MIN_STACKED_HEIGHT ? 1 : all.length
   const area = {
     width: Math.floor((width - BORDER_COLUMNS + GAP) / across) - GAP,
     height: Math.floor((innerHeight * across) / all.length) - ROWS_ABOVE_CURVE,
@@ -43,7 +50,9 @@ export function LargeCharts({ list, row, range, footer, width, height }: LargeCh
   const marks = placeMarks(incidents, range, columns, glyphs)
   const times = drawTimes(state, range, axisWidth, columns)
   const caption = joinRows(Array<Row>(across).fill(times), span(glyphs.border.bottom.repeat(GAP), borderLook(false)))
-  const during = ` ${formatSpan(state, range)}`
+  const isGrowing = range.to - range.from < (fixedWindowMs(state) ?? DAY_MS)
+  const start = formatClockTime(range.from, state.ui.preferences.timeZone)
+  const during = isDetail && isGrowing ? ` since ${start}` : ` ${formatSpan(state, range)}`
   const title = [
     span(shortenName(state, row.name, titleWidth({ width, height }) - during.length), STRONG),
     span(during, QUIET),
@@ -52,7 +61,7 @@ export function LargeCharts({ list, row, range, footer, width, height }: LargeCh
   const gapNote = span(`${incidents.length > 0 ? '  ' : ''}${gapSign(isCoarse)} not measured`, QUIET)
   const note = [...explainMarks(incidents, glyphs), ...(hasGap ? [gapNote] : [])]
   return (
-    <Panel {...{ width, height, title, caption, footer, note }}>
+    <Panel {...{ width, height, title, footer, note }} caption={isDetail ? [] : caption}>
       <WithCharts>
         <Box flexDirection={across === 1 ? 'column' : 'row'} columnGap={GAP}>
           <WidthContext value={area.width}>

@@ -2,7 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { targetAt } from '../../../../source/dashboard/frame/mouse-target.ts'
 import { onWheeled } from '../../../../source/dashboard/input/mouse.ts'
+import { NODES_SCREEN } from '../../../../source/dashboard/screens/details/list-screens.ts'
 import { shareFairly } from '../../../../source/dashboard/screens/panels/layout.ts'
+import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import { apiManager, apiService, apiTask } from '../../../helpers/builders/api.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
 import { openPlace } from '../../../helpers/dashboard/places.ts'
@@ -33,7 +35,6 @@ test('spare rows stay blank, also in a large terminal', async t => {
   for (const [place, titles] of [
     [':secrets', ['Secrets', 'Secret', 'Used']],
     [':doctor', ['[Doctor', 'Details']],
-    ['2', ['Nodes', 'Tasks', 'Node']],
     ['4', ['Tasks', 'Task']],
     ['6', ['Swarm']],
   ] as const) {
@@ -43,6 +44,33 @@ test('spare rows stay blank, also in a large terminal', async t => {
       titles,
     )
   }
+})
+
+test('the rows that the details of a node do not need show its CPU and memory over time', async t => {
+  const program = await openPlace(t, '2 j', 'quiet-day', { columns: 200, rows: 50 })
+  await program.pass(3000)
+  assert.match(listTitles(program.screen()).at(-1), /^node2 since \d\d:/)
+  assert.match(program.screen(), /CPU used: \d+% of 4 cores.*Memory used: \d+% of 8 GiB/)
+  assert.equal(NODES_SCREEN.hasCharts(program.state(), { width: 200, height: 47 }), true)
+})
+
+test('the charts of a node take no row from its other details', async t => {
+  const program = await openPlace(t, '2', 'real-stacks', { columns: 200, rows: 44 })
+  await program.pass(3000)
+  assert.deepEqual(
+    listTitles(program.screen()).map(title => title.split(' ')[0]),
+    ['Nodes', 'Tasks', 'Node'],
+  )
+  assert.equal(NODES_SCREEN.hasCharts(program.state(), { width: 200, height: 41 }), false)
+})
+
+test('a node that is not measured has no charts', async t => {
+  const program = await openPlace(t, '2 G', 'quiet-day', { columns: 200, rows: 50 })
+  await program.pass(3000)
+  const state = program.state()
+  const nodeReports = { ...state.swarm.nodeReports, usage: new Map() }
+  assert.match(frameOf(state), /CPU used: /)
+  assert.doesNotMatch(frameOf(withSwarm(state, { nodeReports })), /CPU used: /)
 })
 
 const readFocus = (frame: string) => /┏(.*)┓/.exec(frame)?.[1]?.replace(/[━ ]+/g, ' ').trim() ?? ''
