@@ -32,7 +32,7 @@ import { BannerContext } from './screens/overview/problems-panel.tsx'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from './state/terminal-size.ts'
-import { typesetterOf } from './state/typesetting.ts'
+import { findShownTheme, typesetterOf } from './state/typesetting.ts'
 
 /**
  * The frame for a state, without a clock or effects. It is exactly as large as the terminal, so nothing wraps or
@@ -53,9 +53,8 @@ type ProviderProps = { readonly state: State; readonly children: ReactNode }
 
 /** The palette stays the same object, because a new one renders every line again. */
 export function DashboardProvider({ state, children }: ProviderProps): ReactNode {
-  const { preferences, terminal } = state.ui
-  const { depth, isBackgroundUnknown } = terminal
-  const theme = isBackgroundUnknown && !preferences.isThemeChosen ? 'neutral' : preferences.theme
+  const { depth } = state.ui.terminal
+  const theme = findShownTheme(state)
   const palette = useMemo((): Palette => ({ theme, depth }), [theme, depth])
   return (
     <StateContext value={state}>

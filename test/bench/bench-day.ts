@@ -43,7 +43,7 @@ export async function benchDay(report: Report): Promise<void> {
       earlyEnd(terminal, done),
     ])
     reportGrowth(report, soak.samples)
-    report({ what: 'frames', value: soak.frames, unit: '', remark: `after ${done.length} deeds` })
+    report({ what: 'large frames', value: soak.frames, unit: '', remark: `after ${done.length} deeds` })
     report({
       what: 'broken frames',
       value: soak.faults.length,

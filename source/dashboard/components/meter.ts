@@ -1,5 +1,6 @@
-import { type Row, span } from '../../text/row.ts'
-import { FAINT, type Look, levelLook, PLAIN } from '../../text/theme/theme.ts'
+import { type Row, type Span, span } from '../../text/row.ts'
+import type { Glyphs } from '../../text/theme/glyphs.ts'
+import { FAINT, gradientLook, type Look, levelLook, PLAIN, QUIET } from '../../text/theme/theme.ts'
 import type { Typesetter } from '../../text/typesetter.ts'
 
 /** `■■■■···· 31%`, in `width` cells. Without room for a bar, only the label. */
@@ -10,15 +11,30 @@ export function meterRow(typesetter: Typesetter, { share, label, look }: Meter, 
   return [...drawShareBar(typesetter, share, look, cells), span(label.padStart(width - cells), labelLook)]
 }
 
-/** The bar of a used share, which warns when it is nearly full. */
-export const drawShareBar = (typesetter: Typesetter, share: number, look: Look, cells: number): Row =>
-  drawMeterBar(typesetter, share, levelLook(share, look), cells)
+/** The bar of a share, which warns when it is nearly full. A quiet one, for reserved resources, has no gradient. */
+export const drawShareBar = ({ glyphs }: Typesetter, share: number, look: Look, cells: number): Row =>
+  drawMeterBar(glyphs, { share, look: levelLook(share, look), hasGradient: look !== QUIET }, cells)
 
-/** `■■■■····`. A cell is lit if the share covers at least half of it. */
-export function drawMeterBar({ glyphs }: Typesetter, share: number, look: Look, cells: number): Row {
-  const filled = Math.min(cells, Math.round(share * cells))
-  return [span(glyphs.meter.full.repeat(filled), look), span(glyphs.meter.empty.repeat(cells - filled), FAINT)]
+/**
+ * `■■■■····`. Unless `litCount` is given, a cell is lit if the share covers at least half of it. In a gradient, the last
+ * lit cell has the colour of the share itself, so that the bar warns exactly when its label does.
+ */
+export function drawMeterBar(
+  { meter: { full, empty } }: Glyphs,
+  { share, look, hasGradient }: MeterBar,
+  cells: number,
+  litCount = Math.min(cells, Math.round(share * cells)),
+): Row {
+  const drawCell = (number: number): Span =>
+    span(full, gradientLook(number === litCount ? share : number / cells, look))
+  const lit = hasGradient
+    ? Array.from({ length: litCount }, (_, index) => drawCell(index + 1))
+    : [span(full.repeat(litCount), look)]
+  return [...lit, span(empty.repeat(cells - litCount), FAINT)]
 }
+
+/** `share`: 1 fills the bar. */
+export type MeterBar = { readonly share: number; readonly look: Look; readonly hasGradient?: boolean }
 
 /** `share`: 1 fills the bar. `look`: of a bar that is not nearly full. */
 export type Meter = { readonly share: number; readonly label: string; readonly look: Look }

@@ -2,6 +2,7 @@ import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import type { ClusterService } from '../../swarm/cluster/cluster.ts'
 import { dropDomain, nodeDomain, nodeNames } from '../../text/short-names.ts'
 import type { Terminal } from '../../text/theme/terminal.ts'
+import type { ShownTheme } from '../../text/theme/themes.ts'
 import { createTypesetter, type Typesetter } from '../../text/typesetter.ts'
 import type { State } from './state.ts'
 
@@ -11,6 +12,11 @@ export function typesetterOf({ ui, swarm: { reading } }: State): Typesetter {
 }
 
 const reuseTypesetter = memoizeLast(({ charset }: Terminal, domain: string) => createTypesetter(charset, domain))
+
+export function findShownTheme({ ui: { preferences, terminal } }: State): ShownTheme {
+  if (!terminal.isBackgroundUnknown || preferences.isThemeChosen) return preferences.theme
+  return terminal.depth === 256 ? 'painted' : 'neutral'
+}
 
 /** The length of the longest name of a node, without the domain that all share. */
 export const measureNodeNames = (state: State): number =>

@@ -1,5 +1,5 @@
 import { NARROW } from '../../basics/fast-segmenter.ts'
-import { PLAIN_STYLE, readCells, type StyledCells } from './styled-cells.ts'
+import { changeStyle, PLAIN_STYLE, readCells, type StyledCells, styleOfSpace } from './styled-cells.ts'
 
 /**
  * Returns the output that replaces one frame on a terminal with the next. Both frames have as many lines as the
@@ -118,10 +118,6 @@ function findChanged(old: StyledCells, { text, styles }: StyledCells, end: numbe
 /** Skipping so few unchanged cells takes as many bytes as writing them again. */
 const MAX_REPEATED = 6
 
-/** A text colour replaces the one before it without a reset. The second one can be bold or dim. */
-const ONLY_COLOUR = /^38;5;\d+$/
-const WITH_COLOUR = /^(?:[12];)?38;5;\d+$/
-
 /** Collects the output and tracks the terminal's cursor and style. The style is plain before and after the output. */
 class Pen {
   #output = ''
@@ -138,7 +134,8 @@ class Pen {
   write(row: number, { text, styles }: StyledCells, { from, to }: Columns): void {
     this.#goTo(row, from)
     for (let column = from; column < to; column += 1) {
-      this.#setStyle(styles[column] ?? PLAIN_STYLE)
+      const style = styles[column] ?? PLAIN_STYLE
+      if (text[column] !== ' ' || styleOfSpace(style) !== styleOfSpace(this.#style)) this.#setStyle(style)
       this.#output += text[column]
     }
     this.#column = to
@@ -173,8 +170,7 @@ class Pen {
 
   #setStyle(style: string): void {
     if (style === this.#style) return
-    const isReplaced = this.#style === PLAIN_STYLE || (ONLY_COLOUR.test(this.#style) && WITH_COLOUR.test(style))
-    this.#output += style === PLAIN_STYLE ? RESET_STYLE : `\u001b[${isReplaced ? '' : '0;'}${style}m`
+    this.#output += `\u001b[${changeStyle(this.#style)(style)}m`
     this.#style = style
   }
 }

@@ -7,6 +7,7 @@ import type { FrameLimits } from '../options.ts'
 import type { Program } from '../runtime/program.ts'
 import { type ClickableRows, ClickableRowsContext } from '../screens/panels/use-list.ts'
 import type { State } from '../state/state.ts'
+import { findShownTheme } from '../state/typesetting.ts'
 import { delayResize } from './delay-resize.ts'
 import { diffOutput } from './diff-output.ts'
 import type { ExternalPrograms } from './external-program.ts'
@@ -32,7 +33,8 @@ type ShowOptions = {
 export async function showDashboard(options: ShowOptions): Promise<void> {
   const { program, limits, queryTopics, externalPrograms, onDrawn, onStarted, whenEnded } = options
   const frames = drawOnChange({ program, clock: SYSTEM_CLOCK, limits, output: process.stdout, onDrawn })
-  const diffed = diffOutput(process.stdout, frames.onShown)
+  const isPainted = () => findShownTheme(frames.latest().state) === 'painted'
+  const diffed = diffOutput(process.stdout, { onFrame: frames.onShown, isPainted })
   invalidateOnNewContent(frames, diffed.invalidate)
   const output = delayResize(diffed.stream, externalPrograms.isOpen)
   // Ink enables raw mode only after its first frame. Until then, the terminal would echo keys.

@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { memoize } from '../../basics/memoize.ts'
 import type { Slot } from '../../swarm/cluster/cluster.ts'
 import type { UpdateDescription } from '../../swarm/cluster/updates.ts'
 import type { Severity } from '../../swarm/doctor/finding.ts'
@@ -8,7 +9,7 @@ import type { TaskState } from '../../swarm/rules/task-states.ts'
 import type { UpdateState } from '../../swarm/rules/update-states.ts'
 import type { NodeState } from '../../swarm/snapshot/node.ts'
 import type { Depth } from './terminal.ts'
-import { type Role, SELECTION_COLOURS, type ShownTheme, type Style, THEMES } from './themes.ts'
+import { METER_COLOURS, type Role, SELECTION_COLOURS, type ShownTheme, type Style, THEMES } from './themes.ts'
 
 /** The colours in which looks are drawn. */
 export type Palette = {
@@ -26,6 +27,8 @@ export type Look = {
   readonly role?: Role
   /** The colours of a log line, as SGR parameters: `31`, `1;38;5;208;44`. */
   readonly ownColours?: string
+  /** The step of a meter's gradient. It replaces the role on a terminal with 256 colours. */
+  readonly meterStep?: number
   readonly bold?: boolean
   readonly inverse?: boolean
   /** The text is part of the selected row of a panel. */
@@ -37,6 +40,7 @@ export type Look = {
 export const isSameLook = (one: Look, other: Look): boolean =>
   one.role === other.role &&
   one.ownColours === other.ownColours &&
+  one.meterStep === other.meterStep &&
   one.bold === other.bold &&
   one.inverse === other.inverse &&
   one.selection === other.selection &&
@@ -82,17 +86,25 @@ export const MEMORY_LOOK: Look = { role: 'series-4' }
 export const levelLook = (share: number, calm: Look): Look =>
   share >= DANGER_SHARE ? DANGER : share >= WARNING_SHARE ? WARNING : calm
 
+/** The look of a meter's cell at a position from 0 to 1. `bar`: the look of the whole bar with 16 colours. */
+export const gradientLook = (position: number, bar: Look): Look =>
+  listGradientLooks(bar)[GRADIENT_STARTS.findLastIndex(start => position >= start)] ?? bar
+
+const listGradientLooks = memoize((bar: Look) => GRADIENT_STARTS.map((_, meterStep): Look => ({ ...bar, meterStep })))
+
 const WARNING_SHARE = 0.8
 const DANGER_SHARE = 0.95
+const GRADIENT_STARTS = [0, 0.2, 0.35, 0.5, 0.65, WARNING_SHARE, 0.88, DANGER_SHARE]
 
 /** The style of a look on this terminal. */
 export function styleOf(look: Look, palette: Palette): Style {
   const { theme, depth, isFaded, isFaint } = palette
   if (depth === 1) return {}
   if (isFaint && look.selection === undefined) return THEMES[theme].faint[depth]
-  const { role = 'plain', bold, inverse, selection } = isFaded && !look.isBorder ? QUIET : look
+  const { role = 'plain', meterStep, bold, inverse, selection } = isFaded && !look.isBorder ? QUIET : look
   if (selection !== undefined) return styleOfSelected(look, selection, palette)
-  const style = THEMES[theme][role][depth]
+  const colour = depth === 256 && meterStep !== undefined ? METER_COLOURS[theme]?.[meterStep] : undefined
+  const style = colour === undefined ? THEMES[theme][role][depth] : { colour }
   if (bold === undefined && inverse === undefined) return style
   if (!inverse && !style.inverse) return { ...style, ...(bold && { bold }) }
   // Inverse text is never bold: PuTTY would brighten its dark letters.
@@ -112,10 +124,9 @@ function styleOfSelected(
   const palette = { theme, depth }
   const { role = 'plain' } = look
   const colours = depth === 256 ? SELECTION_COLOURS[theme] : null
-  const background = colours?.[selection] ?? null
-  if (colours !== null && background !== null) {
+  if (colours !== null) {
     const style = styleOf(role === 'quiet' ? PLAIN : role === 'calm' ? GOOD : look, palette)
-    return { colour: colours.text, ...style, background }
+    return { colour: colours.text, ...style, background: colours[selection] }
   }
   if (selection === 'unfocused') return styleOf({ ...look, bold: true }, palette)
   const isWarning = role === 'warning' || role === 'danger'

@@ -21,23 +21,36 @@ export type Style = {
 
 export type Theme = Readonly<Record<Role, { readonly 16: Style; readonly 256: Style }>>
 
+const SAFE: Theme = {
+  ...commonStyles({ quiet: 246, faint: 240 }),
+  calm: dimmed(14, 29),
+  good: colour(14, 43),
+  warning: colour(11, 227),
+  danger: colour(9, 202, { bold: true }),
+  old: colour(12, 75),
+  older: colour(13, 176),
+  key: colour(6, 117, { bold: true }),
+  badge: colour(5, 175, { inverse: true }),
+  ...series([6, 75], [3, 214], [2, 79], [5, 175], [14, 229], [13, 147]),
+}
+
 /**
  * The only place that defines colours. `dark`, `safe` and `high-contrast` are for dark backgrounds, `light` is for
  * light ones. `safe` and `light` use hues that people with red-green colour blindness can distinguish, after Okabe and
  * Ito (https://jfly.uni-koeln.de/color/). The first 16 colours differ between terminals; the other 240 are fixed.
  */
 export const THEMES: Readonly<Record<ShownTheme, Theme>> = {
-  safe: {
-    ...commonStyles({ quiet: 246, faint: 240 }),
-    calm: dimmed(14, 29),
-    good: colour(14, 43),
-    warning: colour(11, 227),
-    danger: colour(9, 202, { bold: true }),
-    old: colour(12, 75),
-    older: colour(13, 176),
-    key: colour(6, 117, { bold: true }),
-    badge: colour(5, 175, { inverse: true }),
-    ...series([6, 75], [3, 214], [2, 79], [5, 175], [14, 229], [13, 147]),
+  safe: SAFE,
+  // Inside PuTTY, tmux reduces all colours to eight. Greys below 244 turn black, pink turns red, and blues turn dark
+  // blue unless they are bold.
+  painted: {
+    ...SAFE,
+    faint: colour(null, 244, { dim: true }),
+    old: embolden(SAFE.old),
+    badge: colour(5, 176, { inverse: true }),
+    'series-1': embolden(SAFE['series-1']),
+    'series-4': colour(5, 176),
+    'series-6': embolden(SAFE['series-6']),
   },
   dark: {
     ...commonStyles({ quiet: 246, faint: 240 }),
@@ -65,7 +78,7 @@ export const THEMES: Readonly<Record<ShownTheme, Theme>> = {
     ...series([4, 26], [5, 90], [8, 23], [12, 22], [1, 125], [0, 94]),
   },
   // Of the first 16 colours, only the reds, magenta and bright blue are readable on both white and black.
-  // tmux reduces the other colours to eight inside PuTTY. There, blue hues turn dark blue, and greys below 244 black.
+  // The other colours are not blue or dark grey, because of tmux inside PuTTY.
   neutral: {
     ...commonStyles({ quiet: 245, faint: 244 }),
     // Only the terminal can make a colour fainter, because it has the background.
@@ -97,20 +110,34 @@ export const THEMES: Readonly<Record<ShownTheme, Theme>> = {
   },
 }
 
+const SAFE_METER = [36, 43, 79, 115, 151, 227, 214, 202]
+
+/** The 256 colours of a meter's cells: five calm ones, the warning, one between, and the danger. */
+export const METER_COLOURS: Readonly<Partial<Record<ShownTheme, readonly number[]>>> = {
+  safe: SAFE_METER,
+  painted: SAFE_METER,
+  dark: [71, 77, 78, 114, 150, 221, 215, 203],
+  light: [27, 26, 25, 24, 59, 94, 130, 125],
+  'high-contrast': [37, 44, 87, 122, 158, 229, 216, 209],
+}
+
+/** The plain text and the background of the theme `painted`. All other themes use those of the terminal. */
+export const PAINTED_COLOURS = { text: 254, background: 233 } as const
+
 /**
- * The backgrounds of a selected row, and the colour of its plain text. Without a background, the row is inverse in the
- * focused panel, and bold in the others.
+ * The backgrounds of a selected row, and the colour of its plain text. With null, the row is inverse in the focused
+ * panel, and bold in the others.
  */
 export const SELECTION_COLOURS: Readonly<Record<ShownTheme, SelectionColours | null>> = {
   safe: { focused: 237, unfocused: 235, text: 254 },
+  painted: { focused: 237, unfocused: 235, text: 254 },
   dark: { focused: 237, unfocused: 235, text: 254 },
   light: { focused: 252, unfocused: 254, text: 234 },
-  // A bar that is faint on black would be the loudest on white.
-  neutral: { focused: 236, unfocused: null, text: 254 },
+  neutral: null,
   'high-contrast': null,
 }
 
-type SelectionColours = { readonly focused: number; readonly unfocused: number | null; readonly text: number }
+type SelectionColours = { readonly focused: number; readonly unfocused: number; readonly text: number }
 
 /** Plain text has the terminal's default colour, which users can read best. */
 function commonStyles({ quiet, faint }: { readonly quiet: number; readonly faint: number }) {
@@ -132,6 +159,10 @@ function dimmed(few: number, many: number): Theme[Role] {
   return { 16: colour(few, many, { dim: true })[16], 256: { colour: many } }
 }
 
+function embolden(styles: Theme[Role]): Theme[Role] {
+  return { ...styles, 256: { ...styles[256], bold: true } }
+}
+
 type Pair = readonly [few: number | null, many: number]
 
 function series(one: Pair, two: Pair, three: Pair, four: Pair, five: Pair, six: Pair) {
@@ -145,8 +176,11 @@ function series(one: Pair, two: Pair, three: Pair, four: Pair, five: Pair, six: 
   }
 }
 
-/** `neutral` replaces the default theme on an unknown background. It is readable on both white and black. */
-export type ShownTheme = ThemeName | 'neutral'
+/**
+ * Two themes replace the default one on an unknown background. `painted` has its own dark background, for a dashboard
+ * with 256 colours. `neutral` is readable on both white and black, for commands and for 16 colours.
+ */
+export type ShownTheme = ThemeName | 'painted' | 'neutral'
 
 export type ThemeName = (typeof THEME_NAMES)[number]
 

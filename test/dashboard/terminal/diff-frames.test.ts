@@ -29,12 +29,17 @@ describe('the output for the next frame', () => {
 
   test('sets a style once, and resets it at the end', () => {
     const line = '\u001b[36m\u001b[1mweb\u001b[22m\u001b[39m \u001b[36m5/5\u001b[39m'
-    assert.equal(formatDiff(frame(), frame(line)), '^1H^1;36mweb^m ^36m5/5^m^10H')
+    assert.equal(formatDiff(frame(), frame(line)), '^1H^1;36mweb ^22m5/5^m^10H')
   })
 
   test('needs no reset after a colour, but after bold', () => {
     const line = ['38;5;30', '1;38;5;245', '38;5;30'].map(style => `\u001b[${style}mx\u001b[0m`).join('')
     assert.equal(formatDiff(frame(), frame(line)), '^1H^38;5;30mx^1;38;5;245mx^0;38;5;30mx^m^10H')
+  })
+
+  test('keeps the background while the colour of the text changes', () => {
+    const line = ['38;5;30', '1;38;5;245', '38;5;30'].map(style => `\u001b[48;5;233;${style}mx\u001b[0m`).join('')
+    assert.equal(formatDiff(frame(), frame(line)), '^1H^48;5;233;38;5;30mx^1;38;5;245mx^22;38;5;30mx^m^10H')
   })
 
   test('clears the rest of a longer line', () => {
@@ -125,6 +130,8 @@ async function screenOf(output: string): Promise<readonly string[]> {
   const shown = Array.from({ length: ROWS }, (_, row) =>
     Array.from({ length: COLUMNS }, (_, column) => {
       const cell = terminal.buffer.active.getLine(row)?.getCell(column)
+      const showsText = cell?.getChars().trim() || cell?.isInverse() || cell?.isUnderline() || cell?.isStrikethrough()
+      if (!showsText) return [cell?.getBgColorMode(), cell?.getBgColor()].join(',')
       return [
         cell?.getChars() || ' ',
         [cell?.isBold(), cell?.isDim(), cell?.isInverse(), cell?.isItalic(), cell?.isUnderline()].map(Number).join(''),

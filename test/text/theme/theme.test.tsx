@@ -18,12 +18,6 @@ test('with 256 colours, a selected row keeps its colours on a grey that is light
   assert.deepEqual(styleOf(selectedLook(QUIET, true), colourful), styleOf(selectedLook(PLAIN, true), colourful))
 })
 
-test('on an unknown background, only the row with the focus has a bar', () => {
-  const neutral: Palette = { theme: 'neutral', depth: 256 }
-  assert.deepEqual(styleOf(selectedLook(PLAIN, true), neutral), { colour: 254, background: 236 })
-  assert.deepEqual(styleOf(selectedLook(PLAIN, false), neutral), { bold: true })
-})
-
 test('with 16 colours, a selected row is inverse in the focused panel, where only warnings keep their colour', () => {
   const plain: Palette = { theme: 'safe', depth: 16 }
   assert.deepEqual(styleOf(selectedLook(DANGER, true), plain), { colour: 9, inverse: true })

@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { PLAIN, selectedLook, styleOf } from '../../../source/text/theme/theme.ts'
-import { type Role, SELECTION_COLOURS, THEME_NAMES, THEMES, type ThemeName } from '../../../source/text/theme/themes.ts'
+import {
+  METER_COLOURS,
+  PAINTED_COLOURS,
+  type Role,
+  SELECTION_COLOURS,
+  THEME_NAMES,
+  THEMES,
+  type ThemeName,
+} from '../../../source/text/theme/themes.ts'
 import { colourOfPalette, contrast, distance, type Eye, type Rgb } from '../../helpers/rendering/colours.ts'
 
 /** Black, and the dark backgrounds of VS Code, Solarized and Dracula. */
@@ -59,6 +67,15 @@ for (const theme of THEME_NAMES) {
           )
         }
       }
+    })
+
+    test('has a gradient for meters that is visible, and ends in its own warning and danger', () => {
+      const gradient = METER_COLOURS[theme]
+      for (const colour of gradient) assert.ok(contrast(colourOfPalette(colour), backgrounds[0]) >= 3, String(colour))
+      assert.deepEqual(
+        [gradient[5], gradient[7]],
+        [THEMES[theme].warning[256].colour, THEMES[theme].danger[256].colour],
+      )
     })
 
     test('has a calm line that is fainter than a good one', () => {
@@ -171,14 +188,25 @@ const REDUCED_BY_TMUX = [
   '54111154333374222226111115111115111115111115111115333337000000000000777777777777',
 ].join('')
 
-test('in tmux inside PuTTY, all colours of the theme neutral are readable on black, and trouble keeps its hue', () => {
-  const reduce = (role: Role) => Number(REDUCED_BY_TMUX[THEMES.neutral[role][256].colour - 16])
-  for (const [role] of coloursOf('neutral')) {
-    const ratio = contrast(PUTTY[reduce(role)], BLACK)
-    assert.ok(ratio >= 3, `${role} has ${ratio.toFixed(2)}`)
-  }
-  const [red, yellow, cyan] = [1, 3, 6]
-  assert.deepEqual((['danger', 'warning', 'good'] as const).map(reduce), [red, yellow, cyan])
+for (const theme of ['neutral', 'painted'] as const) {
+  test(`in tmux inside PuTTY, all colours of the theme ${theme} are readable on black, and only danger is red`, () => {
+    const reduce = (role: Role) => Number(REDUCED_BY_TMUX[THEMES[theme][role][256].colour - 16])
+    for (const [role] of coloursOf(theme)) {
+      const ratio = contrast(PUTTY[reduce(role) + (THEMES[theme][role][256].bold ? 8 : 0)], BLACK)
+      assert.ok(ratio >= 3, `${role} has ${ratio.toFixed(2)}`)
+    }
+    const [red, yellow] = [1, 3]
+    assert.deepEqual((['danger', 'warning'] as const).map(reduce), [red, yellow])
+    for (const role of ['good', 'old', 'older', 'key', 'badge', 'series-1', 'series-4'])
+      assert.notEqual(reduce(role), red, role)
+  })
+}
+
+test('the theme painted is readable on its own background', () => {
+  const background = colourOfPalette(PAINTED_COLOURS.background)
+  assert.ok(contrast(colourOfPalette(PAINTED_COLOURS.text), background) >= 7)
+  for (const [role, colour] of coloursOf('painted'))
+    assert.ok(LINE_ROLES.includes(role) || contrast(colour, background) >= 4.5, role)
 })
 
 test('with 16 colours, only trouble has a colour in the themes whose warning is magenta', () => {

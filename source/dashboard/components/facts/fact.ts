@@ -4,8 +4,9 @@ import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
 import { type Row, type Span, span, textOfRow } from '../../../text/row.ts'
 import type { Glyphs } from '../../../text/theme/glyphs.ts'
-import { FAINT, KEY, type Look, PLAIN, STRONG, taskStateLook } from '../../../text/theme/theme.ts'
+import { KEY, type Look, PLAIN, STRONG, taskStateLook } from '../../../text/theme/theme.ts'
 import type { ScreenRef } from '../../state/screen.ts'
+import { drawMeterBar, type MeterBar } from '../meter.ts'
 
 /** A line on a page about one object. Texts may be untrusted. */
 export type Fact = {
@@ -39,12 +40,9 @@ export type Fact = {
 }
 
 /** Text, a meter, or the sign of a task state. */
-export type FactPart = Span | FactMeter | { readonly state: TaskState }
+export type FactPart = Span | MeterBar | { readonly state: TaskState }
 
-/** A bar that is filled to a share from 0 to 1. */
-export type FactMeter = { readonly share: number; readonly look: Look }
-
-export const meter = (share: number, look: Look = PLAIN): FactMeter => ({
+export const meter = (share: number, look: Look = PLAIN): MeterBar => ({
   share: Math.min(1, Math.max(0, share)),
   look,
 })
@@ -88,14 +86,11 @@ export function partsRow(parts: readonly FactPart[], glyphs: Glyphs): Row {
   return parts.flatMap(part => {
     if ('text' in part) return part
     if ('state' in part) return span(`${glyphs.states[part.state]} `, taskStateLook(part.state))
-    const { share, look } = part
+    const { share } = part
     const cells = Math.round(share * METER_CELLS)
     // Only 0 and 1 look empty and full.
     const full = share > 0 && share < 1 ? Math.min(METER_CELLS - 1, Math.max(1, cells)) : cells
-    return [
-      span(glyphs.meter.full.repeat(full), look),
-      span(`${glyphs.meter.empty.repeat(METER_CELLS - full)} `, FAINT),
-    ]
+    return [...drawMeterBar(glyphs, part, METER_CELLS, full), span(' ')]
   })
 }
 

@@ -267,8 +267,10 @@ type ResourceDetail = 'amount' | 'share' | 'free'
 function resourceFacts(entry: ClusterNode, usage: NodeUsage | null, detail: ResourceDetail): readonly Fact[] {
   const { capacity, genericResources } = entry.node
   const used = usage === null ? null : sumUsage(usage)
-  const drawShare = (share: number, look: Look, textLook: Look): readonly FactPart[] =>
-    detail === 'amount' ? [] : [meter(share, look), span(`${formatPercent(share).padStart(4)}  `, textLook)]
+  const drawShare = (share: number, look: Look, textLook: Look, hasGradient = false): readonly FactPart[] =>
+    detail === 'amount'
+      ? []
+      : [{ ...meter(share, look), hasGradient }, span(`${formatPercent(share).padStart(4)}  `, textLook)]
 
   function reservedFact(label: string, reserved: number, total: number, format: (amount: number) => string): Fact {
     if (total === 0) return fact(label, span(`${format(reserved)}, total unknown`))
@@ -294,7 +296,11 @@ function resourceFacts(entry: ClusterNode, usage: NodeUsage | null, detail: Reso
     if (total === 0) return [fact(label, span(format(amount)))]
     const share = amount / total
     return [
-      fact(label, ...drawShare(share, levelLook(share, look), PLAIN), span(`${format(amount)} of ${format(total)}`)),
+      fact(
+        label,
+        ...drawShare(share, levelLook(share, look), PLAIN, true),
+        span(`${format(amount)} of ${format(total)}`),
+      ),
     ]
   }
 

@@ -72,7 +72,7 @@ export function formatStepNumber({ sequence }: TrackedOperation): string {
 export function drawProgressMeter(state: State, { running }: TrackedOperation): Row {
   const progress = running?.progress
   if (progress?.kind !== 'running' || progress.total <= 1) return []
-  return drawMeterBar(typesetterOf(state), progress.done / progress.total, GOOD, METER_CELLS)
+  return drawMeterBar(typesetterOf(state).glyphs, { share: progress.done / progress.total, look: GOOD }, METER_CELLS)
 }
 
 const METER_CELLS = 10
