@@ -1,4 +1,4 @@
-# Releases the version of a tag. media/docs/development.md has the steps before and after it.
+# Releases the version of a tag. .github/RELEASING.md has the steps before and after it.
 # A second run adds what is missing, and replaces nothing that is staged or published.
 name: Release
 

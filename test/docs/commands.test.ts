@@ -62,9 +62,8 @@ test('every npm script exists', () => {
 })
 
 test('users install a file, because anyone can register the name at npm', () => {
-  const read = (text: string) => findAll(text, /(?:npx|npm install -g) ([^\s`]+)/g)
-  const pages = USER_PAGES.filter(page => page !== 'media/docs/development.md')
-  for (const [page, name] of collect('installations', read, pages)) assert.match(name, /^(?:"\.\/|git\+)/, page)
+  const read = (text: string) => findAll(text, /(?:npx(?! tsx )|npm install -g) ([^\s`]+)/g)
+  for (const [page, name] of collect('installations', read)) assert.match(name, /^(?:"\.\/|git\+)/, page)
 })
 
 test('no page names a file by the version', () => {

@@ -14,12 +14,14 @@ import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
 import { findFiles, ROOT, readText } from '../helpers/project-files.ts'
 import { OPTIONAL_ENDPOINTS, REQUIRED_ENDPOINTS } from '../helpers/servers/socket-proxy.ts'
 import { findAll, readBlocks, readInlineCode } from './markdown.ts'
-import { USER_PAGES } from './pages.ts'
+import { DEVELOPER_PAGES, USER_PAGES } from './pages.ts'
 
 /** The rows below the header of the table between `<!-- NAME: … -->` and `<!-- /NAME -->`, on any page. */
 function findTable(name: string) {
   const pattern = new RegExp(`(?<=<!-- ${name}: .*\\n.*\\n.*\\n)[\\s\\S]*?(?=\\n<!-- /${name} -->)`)
-  const page = USER_PAGES.find(page => pattern.test(readText(page))) ?? assert.fail(`No page has the table "${name}"`)
+  const page =
+    [...USER_PAGES, ...DEVELOPER_PAGES].find(page => pattern.test(readText(page))) ??
+    assert.fail(`No page has the table "${name}"`)
   const [body = ''] = pattern.exec(readText(page)) ?? []
   return { page, pattern, rows: body.split('\n').map(row => row.slice(2, -2).split(' | ')) }
 }

@@ -74,7 +74,7 @@ export const MANUAL_PAGES = {
   reference: 'names, JSON fields, file formats and limits',
   figures: 'speed, memory and file sizes',
   changelog: 'what to do when you upgrade',
-  development: 'tests, packages and releases',
+  development: 'run the source and its tests',
 } as const
 export type ManualPage = keyof typeof MANUAL_PAGES
 export const MANUAL_PAGE_NAMES = Object.keys(MANUAL_PAGES) as readonly ManualPage[]
