@@ -17,16 +17,19 @@ export function detectTerminal(
 /** Assumes 256 colours for a TERM that Node does not recognize, because ssh does not pass COLORTERM on. */
 function detectColourDepth(environment: NodeJS.ProcessEnv, stream: ColourfulStream): Depth {
   // An empty NO_COLOR has no effect (https://no-color.org), but Node would turn colours off.
-  const { NO_COLOR: _, TERM = 'dumb', ...others } = environment
-  const bits = stream.getColorDepth?.({ ...others, TERM: FEW_COLOURS.test(TERM) ? TERM : 'xterm-256color' }) ?? 1
+  const { NO_COLOR: _, TERM = '', ...others } = environment
+  const bits = stream.getColorDepth?.({ ...others, TERM: hasFewColours(TERM) ? TERM : 'xterm-256color' }) ?? 1
   if (bits === 1) return 1
   // FORCE_COLOR=1 does not take away the colours that TERM names.
   return bits >= 8 || TERM.includes('-256') ? 256 : 16
 }
 
-/** The values of TERM that mean fewer than 256 colours. */
-const FEW_COLOURS =
-  /^(?:dumb|ansi|cons25|linux|vt\d+|xterm|rxvt(?:-unicode)?|screen(?:-bce|\.linux)?)$|-(?:mono|\d{0,2}color)$/
+/** GNU screen puts its name before that of the terminal around it, as in `screen.xterm`. */
+const hasFewColours = (term: string): boolean =>
+  FEW_COLOURS_NAME.test(term.replace(/^screen\./, '')) || FEW_COLOURS_SUFFIX.test(term)
+
+const FEW_COLOURS_NAME = /^(?:|dumb|unknown|ansi|cons25|linux|vt\d.*|xterm|rxvt(?:-unicode)?|screen(?:-bce|-w)?)$/
+const FEW_COLOURS_SUFFIX = /-(?:m|mono|\d{0,2}color)$/
 
 /**
  * Whether the terminal uses UTF-8, according to its locale. macOS sets LC_CTYPE to just `UTF-8`. Without a locale, as

@@ -23,6 +23,7 @@ describe('the colour depth', () => {
       [{ TERM: 'xterm-256color', FORCE_COLOR: '1' }, 256],
       [{ TERM: 'xterm', FORCE_COLOR: '2' }, 256],
       [{}, 1],
+      [{ TERM: 'unknown' }, 1],
     ]
     for (const [environment, depth] of table) {
       assert.equal(detectTerminal(options, environment, stream).depth, depth, JSON.stringify(environment))
@@ -33,7 +34,8 @@ describe('the colour depth', () => {
     const depthOf = TERM => detectTerminal(options, { TERM }, stream).depth
     const modern = 'alacritty foot wezterm tmux xterm-ghostty xterm-kitty xterm-direct putty screen.xterm-256color'
     for (const name of modern.split(' ')) assert.equal(depthOf(name), 256, name)
-    const old = 'vt100 ansi cons25 rxvt rxvt-unicode xterm-color xterm-16color screen-bce screen.linux'
+    const old =
+      'vt100 ansi cons25 rxvt rxvt-unicode xterm-color xterm-16color screen-bce screen.linux screen.xterm vt220-8bit'
     for (const name of old.split(' ')) assert.equal(depthOf(name), 16, name)
   })
 
