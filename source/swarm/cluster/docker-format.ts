@@ -174,6 +174,10 @@ export const AGE_WIDTH = SHORT_DURATION_WIDTH + ' ago'.length
  */
 export const formatPorts = (owner: Service | Task): string => findPortRanges(owner).map(formatPortRange).join(', ')
 
+/** Without ranges, so that a filter finds each number. */
+export const formatEachPort = ({ ports }: Service | Task): string =>
+  ports.map(port => formatPortRange(toPortRange(port))).join(', ')
+
 /** Only the published side: `:80 :443 :53/udp host:8081`. */
 export const formatPublishedPorts = (service: Service): string =>
   findPortRanges(service)
@@ -185,7 +189,7 @@ export const formatPublishedPorts = (service: Service): string =>
 
 function findPortRanges({ ports }: Service | Task): readonly PortRange[] {
   const published = ports
-    .filter(port => port.published > 0)
+    .filter(port => port.published > 0 || port.mode === 'host')
     .toSorted((a, b) => compareTexts(a.protocol, b.protocol) || a.published - b.published)
   const ranges: PortRange[] = []
   for (const port of published) {
@@ -193,13 +197,15 @@ function findPortRanges({ ports }: Service | Task): readonly PortRange[] {
     if (last !== undefined && extendsRange(last, port)) {
       ranges[ranges.length - 1] = { ...last, lastPublished: port.published, lastTarget: port.target }
     } else {
-      ranges.push({ ...port, lastPublished: port.published, lastTarget: port.target })
+      ranges.push(toPortRange(port))
     }
   }
   return ranges
 }
 
 type PortRange = Port & { readonly lastPublished: number; readonly lastTarget: number }
+
+const toPortRange = (port: Port): PortRange => ({ ...port, lastPublished: port.published, lastTarget: port.target })
 
 function extendsRange(range: PortRange, port: Port): boolean {
   const isTargetRange = range.lastTarget !== range.target
@@ -214,7 +220,8 @@ function formatPortRange(range: PortRange): string {
   return `${range.mode === 'host' ? 'host' : '*'}:${published}->${formatRange(range.target, range.lastTarget)}/${range.protocol}`
 }
 
-const formatRange = (first: number, last: number): string => (first === last ? `${first}` : `${first}-${last}`)
+/** The engine of each node chooses a host port that is 0. */
+const formatRange = (first: number, last: number): string => (first === last ? `${first || 'any'}` : `${first}-${last}`)
 
 /** `zone=a rack=7 ssd`. Secret values are masked. */
 export const formatLabels = (labels: Readonly<Record<string, string>>): string =>

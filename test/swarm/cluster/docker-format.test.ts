@@ -53,7 +53,8 @@ test('PORTS has the format of docker service ls, and marks host ports', () => {
     [[port(8080, 80), port(8081, 80)], '*:8080-8081->80/tcp'],
     [[port(9000, 90, { PublishMode: 'host' })], 'host:9000->90/tcp'],
     [[port(80, 80), port(81, 81, { PublishMode: 'host' })], '*:80->80/tcp, host:81->81/tcp'],
-    [[port(0, 90, { PublishMode: 'host' })], ''],
+    [[port(0, 90, { PublishMode: 'host' })], 'host:any->90/tcp'],
+    [[port(0, 90)], ''],
   ]
   for (const [ports, text] of cases) assert.equal(formatPorts(serviceWith({ ports }).service), text)
 })

@@ -5,6 +5,7 @@ import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   findServiceIdleReason,
   formatCompletions,
+  formatEachPort,
   formatIdleReason,
   formatImage,
   formatPorts,
@@ -56,7 +57,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
     mode: service.mode.kind,
     image: service.image,
     state: service.update?.state ?? '',
-    port: formatPorts(service),
+    port: formatEachPort(service),
     label: labelField(service.labels),
     problem: formatProblem(state, service.id),
   }),

@@ -4,7 +4,7 @@ import { HOUR_MS } from '../../../basics/time-units.ts'
 import { joinedPartsOf, memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
 import { isInCrashLoop } from '../../../swarm/cluster/crash-loops.ts'
-import { formatPorts } from '../../../swarm/cluster/docker-format.ts'
+import { formatEachPort } from '../../../swarm/cluster/docker-format.ts'
 import { findActivity, hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
 import { findNotableServices, findNotableSlots, findOldestRecentFailure } from '../../../swarm/cluster/notable.ts'
 import { findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
@@ -42,7 +42,7 @@ export function taskFields(cluster: Cluster, task: Task, name: string) {
     image: task.image,
     slot: String(task.slot),
     error: task.error,
-    port: formatPorts(task),
+    port: formatEachPort(task),
     ip: formatTaskAddresses(task),
   }
 }

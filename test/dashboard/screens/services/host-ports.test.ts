@@ -33,3 +33,9 @@ for (const [key, title] of [
     assert.deepEqual([row.match(/\S*8081\S*/g), others], [['host:8081->80/tcp'], []])
   })
 }
+
+test('the filter finds a port inside a range', () => {
+  const ports = [0, 1, 2].map(step => ({ ...PORT, PublishedPort: 8080 + step, TargetPort: 80 + step }))
+  const app = appWith({ ...READING, services: [apiService({ name: 'proxy', ports }), apiService({ name: 'web' })] })
+  assert.match(frameOf(app.press('3').type('/8081').press('enter').state), /Services 1\/2.*host:8080-8082/s)
+})
