@@ -10,6 +10,14 @@ export function formatDate(at: number, zone: TimeZone): string {
   return `${String(year).padStart(4, '0')}-${padToTwoDigits(month)}-${padToTwoDigits(day)}`
 }
 
+/** `Nov 05` */
+export function formatDayOfMonth(at: number, zone: TimeZone): string {
+  const { month, day } = toDateParts(at, zone)
+  return `${MONTHS[month - 1]} ${padToTwoDigits(day)}`
+}
+
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
+
 /** `12:03:11` */
 export function formatClockTime(at: number, zone: TimeZone): string {
   const { hours, minutes, seconds } = toDateParts(at, zone)

@@ -1,11 +1,9 @@
-import { DAY_MS } from '../../../basics/time-units.ts'
 import { splitOffCause } from '../../../operations/consequences/consequence.ts'
 import { formatOperation } from '../../../operations/operation.ts'
 import { formatResultDetail, listShortResults } from '../../../operations/progress/result-detail.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { QUIET, weightLook } from '../../../text/theme/theme.ts'
-import { formatClockTime, formatDateTime } from '../../state/calendar.ts'
-import { displayNow } from '../../state/clock.ts'
+import { formatClockTime, formatDayOfMonth } from '../../state/calendar.ts'
 import { isInPause } from '../../state/journal.ts'
 import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
@@ -17,10 +15,10 @@ import type { EventRow } from './event-rows.ts'
  * The cause of an event has no colour. If a command does not fit, the name of its operation replaces it: a part of a
  * command would be another command.
  */
-export function entryRow(state: State, entry: JournalEntry, gap: string, width: number): Row {
+export function entryRow(state: State, entry: JournalEntry, gap: string, width: number, hasDay = false): Row {
   const { measure, fitDomain, toPrintable } = typesetterOf(state)
   const { text, weight } = describeEntry(entry)
-  const time = span(`${formatEventTime(entry, state)}${gap}`, QUIET)
+  const time = span(`${formatEventTime(entry, state, hasDay)}${gap}`, QUIET)
   const room = width - measure(time.text)
   const look = weightLook(weight)
   if (entry.kind === 'happening') {
@@ -41,9 +39,9 @@ export function entryRow(state: State, entry: JournalEntry, gap: string, width: 
   return [time, span(measure(command) <= room ? command : formatOperation(entry.operation), look)]
 }
 
-/** The time of day. After a day it would be ambiguous, so the date stands before it. */
-export function formatEventTime(row: EventRow, state: State): string {
-  if (row.kind !== 'earlier' && isInPause(row)) return 'in pause'
-  const format = displayNow(state) - row.at < DAY_MS ? formatClockTime : formatDateTime
-  return format(row.at, state.ui.preferences.timeZone)
+/** `12:03:11`, or with its day as in journalctl: `Nov 21 12:03:11`. */
+export function formatEventTime(row: EventRow, { ui: { preferences } }: State, hasDay = false): string {
+  const isUnknown = row.kind !== 'earlier' && isInPause(row)
+  const time = isUnknown ? 'in pause' : formatClockTime(row.at, preferences.timeZone)
+  return hasDay ? `${formatDayOfMonth(row.at, preferences.timeZone)} ${time}` : time
 }

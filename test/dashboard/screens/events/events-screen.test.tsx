@@ -70,7 +70,7 @@ test('events from before the start are in the same list, to scroll, filter and o
   assert.equal(readPanels(program.screen()).length, 1)
   assert.match(
     readRows(program.screen(), 'Events').join('\n'),
-    /^› \d\d:\d\d:\d\d .*\n09:00:00 shop_order.*\n2026-11-20 10:00:17 shop_checkout/s,
+    /^› Nov 21 12:00:01 .*\nNov 21 09:00:00 shop_order.*\nNov 20 10:00:17 shop_checkout/s,
   )
   await program.press('G')
   assert.match(readPanel(program.screen(), 'Events').heading, /-(\d+) of \1$/)
