@@ -9,7 +9,7 @@ import { formatKey } from '../../state/key-groups.ts'
 import { isNonLatinKey, LAYOUT_NOTICE } from '../../state/keyboard-layout.ts'
 import type { OpenQuestion, RejectedKey } from '../../state/operations.ts'
 
-/** Marks the lines with new risks. Red lines stay first, and the new ones lead their colour. */
+/** Marks the lines with new risks. The order is: new red lines, other red ones, other new ones, the rest. */
 export function markNewRisks(open: OpenQuestion): Question {
   const { question } = open
   const risks = listHighlightedRisks(open)
@@ -61,6 +61,7 @@ function formatUnmarkedNews({ newRisks, question, hasDetails, scrollOffset }: Op
   return more.length === 0 ? first : `${first}, and ${more.length} more`
 }
 
+/** More red lines, with their remedies, can fill the details of a small terminal. */
 const MAX_RED_LINES_IN_SIGHT = 2
 
 const warning = (text: string): Consequence => ({ weight: 'warning', text })

@@ -28,8 +28,8 @@ type LargeChartsProps = Area & {
   readonly range: TimeRange
   readonly footer: readonly Row[]
   /**
-   * Below a list, whose selection changes the height. The charts always stand side by side there. They have no time axis,
-   * and the title names the start of a span that grows: otherwise each measurement of a still swarm would rewrite both.
+   * The charts are below a list. They always stand side by side, because the selection changes their height. They have
+   * no time axis, and no growing span in their title, so that a measurement of a still swarm rewrites nothing.
    */
   readonly isDetail?: boolean
 }
