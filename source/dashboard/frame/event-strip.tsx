@@ -8,7 +8,7 @@ import { KEY, QUIET } from '../../text/theme/theme.ts'
 import { BORDER_ROWS } from '../components/area.ts'
 import { useDashboardState, useWidth } from '../components/contexts.ts'
 import { Line } from '../components/line.tsx'
-import { entryRow } from '../screens/events/entry-row.ts'
+import { entryRow, formatEventTime } from '../screens/events/entry-row.ts'
 import { measureEventsWidth } from '../screens/events/events.tsx'
 import { LINE_LOOKS } from '../screens/maintenance/maintenance-line.ts'
 import { maintenanceReminder } from '../screens/maintenance/maintenance-text.ts'
@@ -48,7 +48,9 @@ export function EventStrip(): ReactNode {
  */
 function eventsRow(state: State, width: number): Row {
   const { measure, takeFitting } = typesetterOf(state)
-  const entries = stripEntries(state).map(entry => entryRow(state, shortenErrors(state, entry), ' ', width))
+  const entries = stripEntries(state).map(entry =>
+    entryRow(state, shortenErrors(state, entry), `${formatEventTime(entry, state)} `, width),
+  )
   const results = findNewResult(state) === null ? 0 : 1
   const before = [...reminderRows(state), ...entries.slice(0, results)]
   const [latest, ...others] = trackedOperations(state)

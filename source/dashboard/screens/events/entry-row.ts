@@ -3,7 +3,7 @@ import { formatOperation } from '../../../operations/operation.ts'
 import { formatResultDetail, listShortResults } from '../../../operations/progress/result-detail.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { QUIET, weightLook } from '../../../text/theme/theme.ts'
-import { formatClockTime, formatDayOfMonth } from '../../state/calendar.ts'
+import { formatClockTime } from '../../state/calendar.ts'
 import { isInPause } from '../../state/journal.ts'
 import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
@@ -15,10 +15,10 @@ import type { EventRow } from './event-rows.ts'
  * The cause of an event has no colour. If a command does not fit, the name of its operation replaces it: a part of a
  * command would be another command.
  */
-export function entryRow(state: State, entry: JournalEntry, gap: string, width: number, hasDay = false): Row {
+export function entryRow(state: State, entry: JournalEntry, timeText: string, width: number): Row {
   const { measure, fitDomain, toPrintable } = typesetterOf(state)
   const { text, weight } = describeEntry(entry)
-  const time = span(`${formatEventTime(entry, state, hasDay)}${gap}`, QUIET)
+  const time = span(timeText, QUIET)
   const room = width - measure(time.text)
   const look = weightLook(weight)
   if (entry.kind === 'happening') {
@@ -39,9 +39,5 @@ export function entryRow(state: State, entry: JournalEntry, gap: string, width: 
   return [time, span(measure(command) <= room ? command : formatOperation(entry.operation), look)]
 }
 
-/** `12:03:11`, or with its day as in journalctl: `Nov 21 12:03:11`. */
-export function formatEventTime(row: EventRow, { ui: { preferences } }: State, hasDay = false): string {
-  const isUnknown = row.kind !== 'earlier' && isInPause(row)
-  const time = isUnknown ? 'in pause' : formatClockTime(row.at, preferences.timeZone)
-  return hasDay ? `${formatDayOfMonth(row.at, preferences.timeZone)} ${time}` : time
-}
+export const formatEventTime = (row: EventRow, { ui }: State): string =>
+  row.kind !== 'earlier' && isInPause(row) ? 'in pause' : formatClockTime(row.at, ui.preferences.timeZone)

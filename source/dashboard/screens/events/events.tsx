@@ -6,8 +6,7 @@ import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { List, ListRow } from '../../components/table/list.tsx'
 import { listWidth, MARKER_COLUMNS, visibleWindow } from '../../components/table/list-size.ts'
-import { formatDate } from '../../state/calendar.ts'
-import { displayNow } from '../../state/clock.ts'
+import { formatDayOfMonth } from '../../state/calendar.ts'
 import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
@@ -33,7 +32,7 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
       row.kind === 'earlier'
         ? formatEarlierEvent(row, state)
         : [describeEntry(row).text, ...listCountedNames(row)].join(' '),
-    time: formatEventTime(row, state, true),
+    time: formatDayAndTime(row, state),
   }),
   columns: [{ name: 'time', sortBy: ({ at }) => at }],
   preselected: ({ past }) => (past === null || past.foundEntry === null ? null : String(past.foundEntry)),
@@ -58,10 +57,9 @@ function listCountedNames(entry: JournalEntry): readonly string[] {
 function Events(pane: PaneProps): ReactNode {
   const state = useDashboardState()
   const list = useList(EVENTS, pane, pane.isFocused ? {} : { selectedId: null })
-  const hasDays = hasOtherDay(state, list.rows.slice(list.window.first, list.window.end))
   return (
     <Panel {...pane} position={list.position}>
-      <List {...list}>{row => <ListRow>{drawEvent(state, row, listWidth(pane), hasDays)}</ListRow>}</List>
+      <List {...list}>{row => <ListRow>{drawEvent(state, row, listWidth(pane))}</ListRow>}</List>
     </Panel>
   )
 }
@@ -75,24 +73,17 @@ export function measureEventsWidth(state: State, height: number): number {
     height - BORDER_ROWS,
     selected === null ? 0 : rows.indexOf(selected),
   )
-  const visible = rows.slice(first, end)
-  const hasDays = hasOtherDay(state, visible)
-  const drawn = visible.map(row => drawEvent(state, row, Number.POSITIVE_INFINITY, hasDays))
+  const drawn = rows.slice(first, end).map(row => drawEvent(state, row, Number.POSITIVE_INFINITY))
   return BORDER_COLUMNS + MARKER_COLUMNS + Math.max(0, ...drawn.map(typesetterOf(state).measure))
 }
 
-/** All visible events name their day if one of them is not of today. */
-function hasOtherDay(state: State, rows: readonly EventRow[]): boolean {
-  const { timeZone } = state.ui.preferences
-  const today = formatDate(displayNow(state), timeZone)
-  return rows.some(({ at }) => formatDate(at, timeZone) !== today)
-}
-
-function drawEvent(state: State, row: EventRow, width: number, hasDay: boolean): Row {
-  if (row.kind !== 'earlier') return entryRow(state, row, GAP, width, hasDay)
-  const time = formatEventTime(row, state, hasDay) + GAP
+function drawEvent(state: State, row: EventRow, width: number): Row {
+  const time = `${formatDayAndTime(row, state)}  `
+  if (row.kind !== 'earlier') return entryRow(state, row, time, width)
   const text = span(formatEarlierEvent(row, state), 'service' in row || row.isFailure ? PLAIN : QUIET)
   return [span(time, QUIET), ...typesetterOf(state).fitDomain([text], width - time.length)]
 }
 
-const GAP = '  '
+/** `Nov 21 12:03:11`, as in journalctl. The list reaches back to the oldest task. */
+const formatDayAndTime = (row: EventRow, state: State): string =>
+  `${formatDayOfMonth(row.at, state.ui.preferences.timeZone)} ${formatEventTime(row, state)}`

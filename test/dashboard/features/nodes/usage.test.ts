@@ -132,16 +132,16 @@ test('the past shows the numbers of its time', async t => {
   assert.equal(readCpu(), earlier)
 })
 
-test('the meters and graphs of a node have one colour for CPU and one for memory on all screens', async t => {
+test('with 16 colours, the meters and graphs of a node have one colour for CPU and one for memory on all screens', async t => {
   const program = await startDashboard(t, 'quiet-day', { columns: 160, rows: 40 })
   for (const key of ['1', '2', '9']) {
     await program.press(key)
     await program.pass(12_000)
-    const lines = frameOf(program.state(), { depth: 256 }).split('\n')
+    const lines = frameOf(program.state(), { depth: 16 }).split('\n')
     const line = lines.find(text => /node4.*[■▁-█]/.test(text))
     assert.deepEqual(
-      Array.from(line.matchAll(/38;5;(\d+)m[■▁-█]/g), ([, colour]) => colour).slice(0, 2),
-      ['75', '175'],
+      Array.from(line.matchAll(/\[(3\d)m[■▁-█]/g), ([, colour]) => colour).slice(0, 2),
+      ['36', '35'],
       key,
     )
   }

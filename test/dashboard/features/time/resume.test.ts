@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { createSessionRecorder } from '../../../../source/dashboard/features/history/recorder/session-recorder.ts'
-import { entryRow } from '../../../../source/dashboard/screens/events/entry-row.ts'
+import { entryRow, formatEventTime } from '../../../../source/dashboard/screens/events/entry-row.ts'
 import { measureLeaderlessMs } from '../../../../source/dashboard/state/lost-quorum.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { apiInfo, apiManager, apiNode, apiService, NOW } from '../../../helpers/builders/api.ts'
@@ -99,7 +99,7 @@ describe('events of a pause', () => {
   })
   const listEvents = ({ state }: App) =>
     state.swarm.journal.map(entry =>
-      entryRow(state, entry, ' ', 80)
+      entryRow(state, entry, `${formatEventTime(entry, state)} `, 80)
         .map(({ text }) => text)
         .join('')
         .replace(/^\d\d:/, ''),

@@ -23,8 +23,8 @@ const afterTwoFailures = () =>
 test('the newest event is first and selected', () => {
   assert.deepEqual(renderScreen(afterTwoFailures().state, 4), [
     '┏━ Events 2 ━┓',
-    '┃ › 12:00:02 w2 is down ┃',
-    '┃ 12:00:01 w1 is down ┃',
+    '┃ › Nov 21 12:00:02 w2 is down ┃',
+    '┃ Nov 21 12:00:01 w1 is down ┃',
     '┗━┛',
   ])
 })
@@ -32,7 +32,7 @@ test('the newest event is first and selected', () => {
 test('the list scrolls to the selected event, and the border has the position', () => {
   assert.deepEqual(renderScreen(afterTwoFailures().press('down').state, 3), [
     '┏━ Events 2 ━ 2-2 of 2 ━┓',
-    '┃ › 12:00:01 w1 is down ┃',
+    '┃ › Nov 21 12:00:01 w1 is down ┃',
     '┗━┛',
   ])
 })
@@ -76,7 +76,7 @@ test('events from before the start are in the same list, to scroll, filter and o
   assert.match(readPanel(program.screen(), 'Events').heading, /-(\d+) of \1$/)
   await program.enter('/mailer failed')
   assert.deepEqual(readRows(program.screen(), 'Events'), [
-    '› 09:00:00 shop_order-confirmation-mailer.1 failed on prod-mgr-fsn1-01: task: non-zero exit (1)',
+    '› Nov 21 09:00:00 shop_order-confirmation-mailer.1 failed on prod-mgr-fsn1-01: task: non-zero exit (1)',
   ])
   await program.press('enter')
   assert.match(program.screen(), /Why: shop_order-confirmation-mailer\.1/)
