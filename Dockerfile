@@ -1,11 +1,11 @@
 # swarmtop for machines without Node; media/docs/install.md says how to use it.
-# BASE may be any image with Node 20.19 or later and npm. One without apk must contain ssh and docker.
-ARG BASE=node:24-alpine
+# BASE may be any image with Node 26 or later and npm. One without apk must contain ssh and docker.
+ARG BASE=node:26-alpine
 
 FROM $BASE AS build
 WORKDIR /build
 COPY package.json package-lock.json .npmrc ./
-# The image has its own Node. The script of the package `node` would install another one, which Alpine can't run.
+# The script that builds needs the source, which is copied later.
 RUN npm ci --ignore-scripts
 COPY . .
 RUN node source/build/package-hooks.js build

@@ -1,4 +1,3 @@
-import './source/basics/polyfills.ts'
 import { join } from 'node:path'
 import { defineConfig } from 'rolldown'
 import {

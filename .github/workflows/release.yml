@@ -17,7 +17,7 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
-  # An archive contains the Node of the machine that builds it.
+  # An archive has Node for the processor of the machine that builds it.
   build:
     strategy:
       matrix:
@@ -30,7 +30,7 @@ jobs:
       - uses: actions/checkout@v7
         with: { persist-credentials: false }
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - name: Compare the tag with the version
         run: |
           version=v$(node -p "require('./package.json').version")
@@ -70,7 +70,7 @@ jobs:
       id-token: write
     steps:
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - uses: actions/download-artifact@v8
         with: { name: x64 }
       # Only the first release needs the token. Afterwards npm trusts this workflow.

@@ -16,7 +16,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 20.19.0 }
+        with: { node-version: 26 }
       # zsh refuses completions that all users can change, and the sshd of the tests refuses a locked account.
       - run: |
           [ ! -d /usr/share/zsh ] || sudo chmod -R go-w /usr/share/zsh
@@ -30,6 +30,6 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - run: npm ci
       - run: npm test

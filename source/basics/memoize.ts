@@ -5,14 +5,8 @@ import { isSameData } from './objects.ts'
  * for each reading, not for each frame. The result may depend on the object only.
  */
 export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) => V {
-  const kept = new WeakMap<K, { readonly value: V }>()
-  return key => {
-    const found = kept.get(key)
-    if (found !== undefined) return found.value
-    const value = compute(key)
-    kept.set(key, { value })
-    return value
-  }
+  const kept = new WeakMap<K, V>()
+  return key => kept.getOrInsertComputed(key, compute)
 }
 
 /** Like `memoize`, for a function of two objects. */

@@ -8,8 +8,7 @@ import { compareTexts } from './text.ts'
 
 /** An item that was added, replaced or removed. */
 export type ItemChange<Item> =
-  | { readonly before: null; readonly after: Item }
-  | { readonly before: Item; readonly after: Item | null }
+  { readonly before: null; readonly after: Item } | { readonly before: Item; readonly after: Item | null }
 
 type IdOf<Item> = (item: Item) => string
 

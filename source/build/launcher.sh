@@ -12,6 +12,6 @@ folder=${launcher%/*}
 [ -f "$folder/dist/cli.js" ] ||
   fail "$launcher works only in its unpacked folder: leave it there, and link to it with ln -s"
 "$folder/node/node" --version >/dev/null ||
-  fail "This machine can't run $folder/node/node: use an archive for its processor on glibc 2.28 or later, or the container"
+  fail "This machine can't run $folder/node/node: use an archive for its processor with glibc 2.28 or later and libatomic, or the container"
 
 exec "$folder/node/node" "$folder/dist/cli.js" "$@"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# `npm run archive`: the files of the npm package with the clone's Node and a launcher, for machines without Node.
+# `npm run archive`: the files of the npm package with Node and a launcher, for machines without Node.
 set -eu
 
 fail() {
@@ -7,10 +7,9 @@ fail() {
   exit 1
 }
 
-node=node_modules/node/bin/node
-[ "$(uname)" = Linux ] || fail "The archive contains the Node of this clone, so make it on Linux"
-system=linux-$($node -p process.arch 2>/dev/null) || fail "Can't run $node: run npm install, on a Linux with glibc"
-name=swarmtop-$($node -p "require('./package.json').version")-$system
+[ "$(uname)" = Linux ] || fail "The archive is for the system that makes it, so make it on Linux"
+system=linux-$(node -p process.arch)
+name=swarmtop-$(node -p "require('./package.json').version")-$system
 
 work=$(mktemp -d)
 trap 'rm -rf "$work" "$name.part"' EXIT
@@ -18,12 +17,12 @@ trap 'exit 1' HUP INT TERM
 folder=$work/$name
 mkdir -p "$folder/node"
 
-# A second `npm install` deletes the package that has Node's licence. It is usually in npm's cache.
-npm pack . "node-$system@$($node -p process.versions.node)" \
+# This machine's Node may need libraries that only its distribution has, so the same version comes from the registry.
+npm pack . "node-$system@$(node -p process.versions.node)" \
   --pack-destination "$work" --prefer-offline --loglevel error >/dev/null
 tar -xzf "$work"/swarmtop-*.tgz -C "$folder" --strip-components 1
 tar -xzf "$work"/node-*.tgz -C "$folder/node" --strip-components 1 package/LICENSE
-install $node "$folder/node/node"
+tar -xzf "$work"/node-*.tgz -C "$folder/node" --strip-components 2 package/bin/node
 install source/build/launcher.sh "$folder/swarmtop"
 
 # When root unpacks an archive, it keeps the owners and modes. All users must be able to run it, and none to change it.

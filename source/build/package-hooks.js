@@ -1,7 +1,7 @@
 /*
  * The npm scripts that build the package, by name: `prepare` runs after `npm install` in a clone, `prepack` and `postpack`
  * around `npm pack` and `npm publish`, `refresh` before `npm start`, and `patch` before tests that need no build. This is
- * JavaScript because an installation from a git URL runs it on Nodes that can't strip types yet.
+ * JavaScript so that a Node that can't strip types yet gets the message that it is too old.
  */
 import { spawnSync } from 'node:child_process'
 import {
@@ -30,10 +30,6 @@ const SCRIPTS = {
     const isStartedByNpx = process.env.npm_command === 'exec'
     // For a git URL, npm first installs what the clone needs, and then calls this script again to pack it.
     if (isInstalledFromGit && process.env._PACOTE_NO_PREPARE_) return
-    // npm 10 calls it each time that npx starts swarmtop in a clone.
-    if (isStartedByNpx && existsSync(PROGRAM)) return
-    // npm 10 calls it for `npm pack --ignore-scripts` too.
-    if (process.env.npm_command === 'pack' && process.env.npm_config_ignore_scripts === 'true') return
     if ((isInstalledFromGit || isStartedByNpx) && !existsSync(BUNDLER)) installDevelopmentPackages()
     if (isInstalledFromGit) removeGlobalLink()
     build()
@@ -47,14 +43,14 @@ const SCRIPTS = {
   postpack: () => replaceInManifest('"prepublish":', '"prepare":'),
 }
 
-/** `npm install --global GIT-URL` of npm 10 and 11 passes `--global` on, and thus installs nothing in the clone. */
+/** `npm install --global GIT-URL` of npm 11 passes `--global` on, and thus installs nothing in the clone. */
 function installDevelopmentPackages() {
   // npm refuses this option for a project, and advises users to set it for global packages.
   delete process.env.npm_config_allow_scripts
   npm('ci', '--global=false', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund')
 }
 
-/** npm 10 and 11 also put a link to the clone in place of the folder where they unpack the package afterwards. */
+/** npm 11 also puts a link to the clone in place of the folder where they unpack the package afterwards. */
 function removeGlobalLink() {
   const folder = join(npm('root', '--global').trim(), 'swarmtop')
   if (existsSync(folder) && realpathSync(folder) === realpathSync('.')) {
@@ -67,7 +63,7 @@ const npm = (...arguments_) => run([process.env.npm_execpath, ...arguments_])
 
 function build() {
   const { node } = process.versions
-  if (Number.parseInt(node, 10) < 20) fail(`swarmtop needs Node 20.19 or later, but this is Node ${node}\n`)
+  if (Number.parseInt(node, 10) < 26) fail(`swarmtop needs Node 26 or later, but this is Node ${node}\n`)
   if (!existsSync(BUNDLER)) {
     fail("swarmtop can't be built without its development packages: run npm install --include=dev\n")
   }

@@ -1,4 +1,3 @@
-import '../basics/polyfills.ts'
 import packageJson from '../../package.json' with { type: 'json' }
 import { EXIT_OK, EXIT_OUTPUT, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { explainFileError } from '../files/file-error.ts'

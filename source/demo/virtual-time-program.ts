@@ -221,7 +221,7 @@ const MAY_NEED_TIME: ReadonlySet<Effect['kind']> = new Set([
  */
 async function waitUntilQuiet(areEffectsRunning: () => boolean, activityCount: () => number): Promise<void> {
   let countBefore = activityCount()
-  for (let quietTurns = 0; quietTurns < MIN_QUIET_TURNS; ) {
+  for (let quietTurns = 0; quietTurns < MIN_QUIET_TURNS;) {
     await setImmediate()
     const count = activityCount()
     quietTurns = count === countBefore && !areEffectsRunning() ? quietTurns + 1 : 0

@@ -9,8 +9,7 @@ import type { SecretContent, SecretKind } from '../swarm/rules/secret-rules.ts'
 
 /** The result of a call to an engine. Expected failures are values, not exceptions. */
 export type EngineResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: EngineProblem }
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: EngineProblem }
 
 /**
  * A client of one Docker Engine. Failures of the network and of the daemon are returned as an `EngineProblem`, never

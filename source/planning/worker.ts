@@ -1,4 +1,3 @@
-import '../basics/polyfills.ts'
 import { parentPort } from 'node:worker_threads'
 import { createPlanMessageHandler } from './worker-messages.ts'
 

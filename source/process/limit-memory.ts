@@ -56,8 +56,6 @@ export function limitHeapGrowth(heap: HeapSize = 'large'): void {
  * keep their memory. Loops over large swarms and logs soon reach these counts.
  */
 function optimizeOnlyHotCode(): void {
-  // Node 20 would print an error for a flag that it lacks.
-  if (process.versions.node.startsWith('20.')) return
   v8.setFlagsFromString('--invocation-count-for-maglev=4000')
   v8.setFlagsFromString('--invocation-count-for-turbofan=100000')
 }

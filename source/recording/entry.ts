@@ -180,6 +180,4 @@ export type NewClusterResult =
   | { readonly kind: 'made-good' }
 
 export type MembershipResult =
-  | { readonly kind: 'asked' }
-  | { readonly kind: 'done' }
-  | { readonly kind: 'failed'; readonly text: string }
+  { readonly kind: 'asked' } | { readonly kind: 'done' } | { readonly kind: 'failed'; readonly text: string }

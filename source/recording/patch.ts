@@ -7,8 +7,7 @@ export type Json = null | boolean | number | bigint | string | readonly Json[] |
  * patch for each new or changed field, and `gone` lists the removed fields.
  */
 export type Patch =
-  | { readonly is: Json }
-  | { readonly set?: Readonly<Record<string, Patch>>; readonly gone?: readonly string[] }
+  { readonly is: Json } | { readonly set?: Readonly<Record<string, Patch>>; readonly gone?: readonly string[] }
 
 /**
  * Returns the patch that turns `before` into `after`, or `null` if they are equal. Both are JSON values, in which an

@@ -21,8 +21,7 @@ export type ReadOptions = {
 
 /** `notices`: sentences about parts that could not be read. `text`: a sentence with the name of the file. */
 type ReadResult =
-  | { readonly ok: true; readonly notices: readonly string[] }
-  | { readonly ok: false; readonly text: string }
+  { readonly ok: true; readonly notices: readonly string[] } | { readonly ok: false; readonly text: string }
 
 /**
  * Reads a recording from its oldest segment to FILE, compressed or not, and passes its lines to `onLine` in order. It

@@ -114,7 +114,7 @@ class FileAppender {
     try {
       // Writing to a deleted file would not fail.
       if ((await this.#handle.stat()).nlink === 0) throw new Error('the file was deleted')
-      for (let done = 0; done < bytes.length; ) {
+      for (let done = 0; done < bytes.length;) {
         const { bytesWritten } = await this.#handle.write(bytes, done, bytes.length - done, this.bytes)
         done += bytesWritten
         this.bytes += bytesWritten

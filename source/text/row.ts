@@ -55,7 +55,7 @@ export function highlight(row: Row, pattern: RegExp, look: Look, maxHits = Numbe
   const marked: Span[] = []
   let [position, passed] = [0, 0]
   for (const whole of row) {
-    for (let rest = whole.text; rest !== ''; ) {
+    for (let rest = whole.text; rest !== '';) {
       while (borders[passed] === position) passed += 1
       const part = rest.slice(0, (borders[passed] ?? Number.POSITIVE_INFINITY) - position)
       marked.push(span(part, passed % 2 === 1 ? look : whole.look))

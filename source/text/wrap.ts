@@ -21,7 +21,7 @@ export function wrapRow(row: Row, width: number, { breaks, maxRows }: WrapRules 
     // Blanks after a word can reach beyond the row, and never begin one.
     const blanks = isByWords ? text.length - dropLastBlanks(text).length : 0
     if (blanks === text.length && left === width) continue
-    for (let rest = text; rest !== ''; ) {
+    for (let rest = text; rest !== '';) {
       const fitting = takeCells(rest, Math.max(0, left))
       const staysWhole = !canBreak() || (breaks === 'only-between-words' && left === width)
       const isLast = staysWhole || fitting.length >= rest.length - blanks

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { cutEnd, cutMiddle, cutStart, dropCells, textWidth } from '../../source/basics/cells.ts'
 import { visibleText } from '../../source/basics/visible-text.ts'
 import { seeded } from '../helpers/properties.ts'

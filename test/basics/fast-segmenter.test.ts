@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import stringWidth from 'original-string-width'
 import { FastSegmenter, NARROW } from '../../source/basics/fast-segmenter.ts'
 import { GLYPHS } from '../../source/text/theme/glyphs.ts'

@@ -102,7 +102,7 @@ async function soakFor(ms: number, { terminal, home, heldFile, done }: Soaked): 
     if (fault !== null) faults.push(`after ${done.length} deeds, ${what}, at ${size.columns}x${size.rows}: ${fault}`)
   }
   const startedAt = performance.now()
-  for (let sampledAt = startedAt; performance.now() - startedAt < ms; ) {
+  for (let sampledAt = startedAt; performance.now() - startedAt < ms;) {
     const { value: deed } = deeds.next()
     done.push(deed)
     await perform(terminal, deed)

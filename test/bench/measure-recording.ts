@@ -111,7 +111,7 @@ async function longestHoldMs(work: () => Promise<void>): Promise<number> {
     isDone = true
   })
   let longest = 0
-  for (let last = threadMs(); !isDone; ) {
+  for (let last = threadMs(); !isDone;) {
     await setImmediate()
     const now = threadMs()
     longest = Math.max(longest, now - last)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { textWidth } from '../../source/basics/cells.ts'
 import { withSwarm, withUi } from '../../source/dashboard/state/change-state.ts'
 import type { State } from '../../source/dashboard/state/state.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { splitGraphemes, textWidth } from '../../source/basics/cells.ts'
 import { visibleText } from '../../source/basics/visible-text.ts'
 import { hasSecretPart } from '../../source/swarm/masking/mask-text.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { LIMITS } from '../../source/basics/limits.ts'
 import { type LogFrame, LogFrameParser } from '../../source/engine/log-frames.ts'
 import { logFrame } from '../helpers/builders/log-frame.ts'

@@ -149,7 +149,7 @@ describe('the calls', () => {
     let isDemoted = false
     const changes: string[] = []
     let step = calls.next()
-    for (let reads = 0; !step.done; ) {
+    for (let reads = 0; !step.done;) {
       const call = step.value
       if (call.kind === 'call' && call.method !== 'GET') changes.push(`${call.method} after ${reads}`)
       if (call.kind === 'call' && call.method === 'GET' && isDemoted) reads += 1

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import chalk from 'chalk'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import * as patched from 'ink'
 import * as original from 'original-ink'
 import { createElement } from 'react'

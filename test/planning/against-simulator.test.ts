@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Operation } from '../../source/operations/operation.ts'
 import type { Plan } from '../../source/operations/plan/plan.ts'
 import { formatResultDetail } from '../../source/operations/progress/result-detail.ts'

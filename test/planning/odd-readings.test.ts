@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { explainPlan } from '../../source/operations/plan/explain-plan.ts'
 import { planOperations } from '../../source/planning/plan-operations.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'

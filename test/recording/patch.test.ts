@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { applyPatch, diffJson, type Json, type Patch } from '../../source/recording/patch.ts'
 import { seeded } from '../helpers/properties.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { runToEnd } from '../../source/basics/steps.ts'
 import { planOperations } from '../../source/planning/plan-operations.ts'
 import { RECORDERS } from '../../source/recording/allowed-fields.ts'

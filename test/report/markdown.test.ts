@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { visibleText } from '../../source/basics/visible-text.ts'
 import { codeSpan, formatFencedLine, tableCodeSpan } from '../../source/report/markdown.ts'
 import { seeded } from '../helpers/properties.ts'

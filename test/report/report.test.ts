@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, suite, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { DAY_SECONDS, SECOND_MS } from '../../source/basics/time-units.ts'
 import { createVisibilityTracker } from '../../source/dashboard/features/history/replay/visibility.ts'
 import type { RecordedEntry, RecordedLine } from '../../source/recording/line.ts'

@@ -2,8 +2,7 @@ import { existsSync, globSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
 export type Found =
-  | { readonly ok: true; readonly files: readonly string[] }
-  | { readonly ok: false; readonly text: string }
+  { readonly ok: true; readonly files: readonly string[] } | { readonly ok: false; readonly text: string }
 
 /** The test files at these paths; without a path, all. A path in `source/` stands for its tests. */
 export function findTests(paths: readonly string[]): Found {

@@ -27,7 +27,7 @@ const { readSync, writeSync } = fs
 export function sendMessage(message: Message): void {
   const bytes = Buffer.from(`${JSON.stringify(message)}\n`)
   try {
-    for (let sent = 0; sent < bytes.length; ) sent += writeSync(MESSAGE_DESCRIPTOR, bytes, sent)
+    for (let sent = 0; sent < bytes.length;) sent += writeSync(MESSAGE_DESCRIPTOR, bytes, sent)
   } catch {
     // The runner was killed.
     process.exit(1)

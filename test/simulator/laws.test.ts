@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { canCommit } from '../../source/simulator/raft.ts'
 import { updateNodeUsage } from '../../source/simulator/scheduler/node-info.ts'
 import { createSimulator, nextAdvanceAt } from '../../source/simulator/simulator.ts'

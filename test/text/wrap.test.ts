@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { span, textOfRow } from '../../source/text/row.ts'
 import { DANGER } from '../../source/text/theme/theme.ts'
 import { createTypesetter } from '../../source/text/typesetter.ts'

@@ -5,23 +5,17 @@ export const checkPlatform = (platform: NodeJS.Platform): string | null =>
   platform === 'win32' ? 'swarmtop: Windows itself is not supported, so run swarmtop in WSL (wsl --install)\n' : null
 
 /**
- * The message for a Node that is too old to run swarmtop, with a command that runs it on Node 24; null for a newer
- * Node. `version`: as in `process.versions.node`. `command`: the program and its arguments, as in `process.argv` after
+ * The message for a Node that is too old to run swarmtop, with a command that runs it on a newer one; null for a
+ * supported Node. `version`: as in `process.versions.node`. `command`: the program and its arguments, as in `process.argv` after
  * Node.
  */
 export function checkNodeVersion(version: string, command: readonly string[]): string | null {
-  const [major = 0, minor = 0] = version.split('.').map(Number)
-  const needed = major <= 20 ? MIN_NODE : MIN_NODE_22
-  const isOld = major < needed.major || (major === needed.major && minor < needed.minor)
-  if (!isOld) return null
-  return `swarmtop: Node ${version} is too old, ${needed.major}.${needed.minor} or later is needed. This command runs it with Node 24:
-npx -p node@24 node ${command.map(quote).join(' ')}\n`
+  if (Number.parseInt(version, 10) >= MIN_NODE) return null
+  return `swarmtop: Node ${version} is too old, ${MIN_NODE} or later is needed. This command runs it with Node ${MIN_NODE}:
+npx -p node@${MIN_NODE} node ${command.map(quote).join(' ')}\n`
 }
 
-/** Debian 13 has this version. */
-const MIN_NODE = { major: 20, minor: 19 }
-/** Node 20.19 is younger than Node 21 and 22.2, which lack `process.getBuiltinModule`. */
-const MIN_NODE_22 = { major: 22, minor: 3 }
+const MIN_NODE = 26
 
 /** `quoteForShell` uses functions that older Nodes lack. */
 const quote = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`)

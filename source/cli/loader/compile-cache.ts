@@ -100,7 +100,7 @@ function compileWithCache(filename: string, { text, checksum }: ModuleSource, ca
  */
 export function borrowContent<T>(descriptor: number, use: (content: Buffer) => T): T {
   const { size } = fstatSync(descriptor)
-  const memory = new (ArrayBuffer as unknown as ResizableBufferClass)(size, { maxByteLength: size })
+  const memory = new ArrayBuffer(size, { maxByteLength: size })
   try {
     const content = Buffer.from(memory, 0, size)
     return use(content.subarray(0, readSync(descriptor, content, { position: 0 })))
@@ -108,12 +108,6 @@ export function borrowContent<T>(descriptor: number, use: (content: Buffer) => T
     memory.resize(0)
   }
 }
-
-/** TypeScript's own declaration comes together with `transfer`, which Node 20 lacks. */
-type ResizableBufferClass = new (
-  size: number,
-  options: { maxByteLength: number },
-) => ArrayBuffer & { resize(size: number): void }
 
 function writeCacheFile({ script, cacheFile, sourceChecksum }: CompiledFile, isComplete: boolean): void {
   const bytecode = script.createCachedData()

@@ -1,13 +1,6 @@
 /** Suggestions of the shell for a value. The completion scripts have a function for each kind of name. */
 export type Suggestions =
-  | 'action'
-  | 'context'
-  | 'engine'
-  | 'machine'
-  | 'scenario'
-  | 'topic'
-  | { readonly words: readonly string[] }
-  | Files
+  'action' | 'context' | 'engine' | 'machine' | 'scenario' | 'topic' | { readonly words: readonly string[] } | Files
 
 /** `endings`: of files, `''` for any file. Folders are suggested with them. */
 export type Files = { readonly endings: readonly string[] }

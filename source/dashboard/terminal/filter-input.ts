@@ -6,8 +6,7 @@ export type MouseAction = { readonly column: number; readonly row: number } & Bu
 
 /** `steps`: positive for down. */
 type ButtonAction =
-  | { readonly kind: 'click'; readonly button: 'left' | 'right' }
-  | { readonly kind: 'wheel'; readonly steps: number }
+  { readonly kind: 'click'; readonly button: 'left' | 'right' } | { readonly kind: 'wheel'; readonly steps: number }
 
 /**
  * Wraps standard input, so that Ink receives whole keys and pastes, and `onMouse` the reports that Ink would drop. The

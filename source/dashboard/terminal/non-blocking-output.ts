@@ -4,7 +4,7 @@ const STALLED_AFTER_MS = 2_000
 
 /** Resolves when the terminal has accepted none of its pending output for two seconds. */
 export async function waitUntilStalled(terminal: NodeJS.WriteStream): Promise<void> {
-  for (let lastPending = 0; ; ) {
+  for (let lastPending = 0; ;) {
     const pending = terminal.writableLength
     if (pending > 0 && pending === lastPending) return
     lastPending = pending

@@ -79,14 +79,8 @@ const getSecureContext = memoize(({ ca, cert, key, verify }: TlsMaterial): Secur
   })
 })
 
-/**
- * Returns Node's and this machine's trusted certificates. docker uses the machine's if the user has no CA. Node can
- * read them since version 22.15; `undefined` means Node's own list.
- */
-function readTrustedCertificates(): string[] | undefined {
-  const { getCACertificates } = process.getBuiltinModule('node:tls') as {
-    getCACertificates?: (store: string) => string[]
-  }
-  if (getCACertificates === undefined) return undefined
+/** Returns Node's and this machine's trusted certificates. docker uses the machine's if the user has no CA. */
+function readTrustedCertificates(): string[] {
+  const { getCACertificates } = process.getBuiltinModule('node:tls')
   return [...new Set([...getCACertificates('default'), ...getCACertificates('system')])]
 }

@@ -46,7 +46,7 @@ export async function checkTables(first: NetworkTopology, context: PartContext, 
   await forEachNode(members, signal, node => reader.compare(node, first))
 
   let startedAt: number | null = null
-  for (let leftMs = SYNC_SECONDS * SECOND_MS; leftMs > 0 && reader.listDiffering(first).length > 0; ) {
+  for (let leftMs = SYNC_SECONDS * SECOND_MS; leftMs > 0 && reader.listDiffering(first).length > 0;) {
     if (startedAt !== null) await sleep(clock, Math.min(leftMs, REREAD_MS) / Math.max(1, speed ?? 1), signal)
     const read = await readTopology(context)
     if (!read.ok) return managerFailed(read.problem)

@@ -19,7 +19,7 @@ export function findNodeRule(rules: readonly NodeRule[], { id, hostname }: NodeA
 }
 
 function compileGlob(pattern: string): RegExp {
-  const parts = pattern.split(/\*+/).map(part => part.replace(/[^\w-]/g, '\\$&'))
+  const parts = pattern.split(/\*+/).map(part => RegExp.escape(part))
   return new RegExp(`^${parts.join('.*')}$`, 'is')
 }
 

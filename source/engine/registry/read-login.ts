@@ -11,8 +11,7 @@ import { findProgram, runProgram } from '../run-program.ts'
 
 /** `credentials`: the header `X-Registry-Auth`, which is a secret. `text`: a clause with the reason and the fix. */
 export type LoginResult =
-  | { readonly ok: true; readonly credentials: string }
-  | { readonly ok: false; readonly text: string }
+  { readonly ok: true; readonly credentials: string } | { readonly ok: false; readonly text: string }
 
 export type ReadLogin = (image: string, signal: AbortSignal) => Promise<LoginResult>
 

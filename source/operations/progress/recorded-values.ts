@@ -36,8 +36,7 @@ export type SlotState = {
 
 /** Why a call was refused. `text`: the engine's error message. `forbidden`: a proxy in front of the engine blocks it. */
 export type CallRefusal =
-  | { readonly kind: 'refused'; readonly text: string }
-  | { readonly kind: 'forbidden'; readonly problem: EngineProblem }
+  { readonly kind: 'refused'; readonly text: string } | { readonly kind: 'forbidden'; readonly problem: EngineProblem }
 
 /** An object of a stack that was not removed. */
 export type RemovalRefusal = {

@@ -8,14 +8,7 @@ import type { Sequence } from '../sequence.ts'
 
 /** Every action that needs a confirmation. */
 export type RequestedAction =
-  | Operation
-  | Sequence
-  | Fault
-  | NewCluster
-  | InitSwarm
-  | LeaveSwarm
-  | SendProbes
-  | AcceptRisks
+  Operation | Sequence | Fault | NewCluster | InitSwarm | LeaveSwarm | SendProbes | AcceptRisks
 
 /** A fault of a simulated machine. No engine is called, and no spec changes. `nodeId`: the node on this machine. */
 export type Fault = {
@@ -91,6 +84,4 @@ export type QuestionSummary = {
  * object is removed, the quorum is lost, or a key matches no certificate.
  */
 export type Confirmation =
-  | { readonly kind: 'enter' }
-  | { readonly kind: 'default-no' }
-  | { readonly kind: 'type'; readonly name: string }
+  { readonly kind: 'enter' } | { readonly kind: 'default-no' } | { readonly kind: 'type'; readonly name: string }

@@ -29,8 +29,7 @@ export type InitialText = { readonly text: string; readonly selectionStart: numb
 
 /** `error`: one sentence that explains why the text is invalid. */
 export type Parsed<Value> =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly error: string }
+  { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly error: string }
 
 export const acceptValue = <Value>(value: Value): Parsed<Value> => ({ ok: true, value })
 export const rejectValue = (error: string): Parsed<never> => ({ ok: false, error })

@@ -113,17 +113,7 @@ const MAX_PARTS = 20
 const MAX_CACHED_TEXTS = 10_000
 
 type Placeholder =
-  | 'id'
-  | 'container'
-  | 'image'
-  | 'path'
-  | 'name'
-  | 'service'
-  | 'network'
-  | 'secret'
-  | 'config'
-  | 'sentence'
-  | 'rest'
+  'id' | 'container' | 'image' | 'path' | 'name' | 'service' | 'network' | 'secret' | 'config' | 'sentence' | 'rest'
 
 const NAME = "([^\\s,;:()']+)"
 

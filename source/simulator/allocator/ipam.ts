@@ -177,7 +177,7 @@ function findFreeSubnet(swarm: Swarm): string | null {
 /** Skips each subnet that overlaps, so that a large pool takes no longer than a small one. */
 function findFreeSubnetInPool(pool: Subnet, bits: number, taken: readonly Subnet[]): Subnet | null {
   const step = countAddressesIn({ bits })
-  for (let base = pool.base; base < pool.base + countAddressesIn(pool); ) {
+  for (let base = pool.base; base < pool.base + countAddressesIn(pool);) {
     const candidate = { base, bits }
     const overlapping = taken.find(other => subnetsOverlap(candidate, other))
     if (overlapping === undefined) return candidate

@@ -97,9 +97,7 @@ function acceptJoin(world: World, machine: Machine, joining: PendingJoin, { swar
 
 type AcceptedAttempt = { readonly kind: 'accepted'; readonly swarm: Swarm; readonly role: NodeRole }
 type Attempt =
-  | AcceptedAttempt
-  | { readonly kind: 'refused'; readonly result: RouteResult }
-  | { readonly kind: 'silent' }
+  AcceptedAttempt | { readonly kind: 'refused'; readonly result: RouteResult } | { readonly kind: 'silent' }
 
 /** Any manager can accept a join. It forwards the request to the leader. */
 function tryJoin(world: World, machine: Machine, { remoteAddress, token }: PendingJoin): Attempt {

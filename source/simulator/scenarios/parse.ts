@@ -9,8 +9,7 @@ import { SCENARIO_NAMES } from './names.ts'
 import { scenarioSchema } from './schema.ts'
 
 type ParsedScenario =
-  | { readonly ok: true; readonly scenario: Scenario }
-  | { readonly ok: false; readonly error: string }
+  { readonly ok: true; readonly scenario: Scenario } | { readonly ok: false; readonly error: string }
 
 /**
  * Reads a scenario in the format of `schema.ts`. `file`: the path of the YAML file, for error messages and for a

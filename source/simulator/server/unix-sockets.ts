@@ -16,7 +16,7 @@ export type SocketBackend = {
   readonly listen: (path: string, onRequest: RequestListener, onUpgrade?: UpgradeListener) => Promise<SocketListener>
 }
 
-/** Receives a request with the header `Upgrade`, its connection, and the data that has arrived after the headers. */
+/** Receives a request with the header `Upgrade`, its connection, and the data that has arrived after the request. */
 export type UpgradeListener = (incoming: IncomingMessage, socket: Duplex, head: Buffer) => void
 
 export type SocketListener = {

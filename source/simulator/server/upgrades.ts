@@ -7,7 +7,7 @@ import type { Delivery } from '../state/world.ts'
 import { LARGEST_BACKLOG_BYTES, toRequest } from './requests.ts'
 
 type UpgradeHandler = {
-  /** `head`: the data that has arrived after the headers. */
+  /** `head`: the data that has arrived after the request. */
   readonly serve: (machine: string, incoming: IncomingMessage, socket: Duplex, head: Buffer) => void
   readonly deliver: (deliveries: readonly Delivery[]) => void
 }
@@ -16,18 +16,13 @@ type UpgradeHandler = {
 export function createUpgradeHandler(simulator: Simulator, catchUp: () => void): UpgradeHandler {
   const sockets = new Map<string, Duplex>()
 
-  function passInput(stream: string, socket: Duplex, head: Buffer, bodyBytes: number): void {
+  function passInput(stream: string, socket: Duplex, head: Buffer): void {
     const decoder = new StringDecoder()
-    let unreadBodyBytes = bodyBytes
     const send = (text: string | null) => {
       simulator.inject({ kind: 'input', stream, text })
       catchUp()
     }
-    const receive = (chunk: Buffer) => {
-      const skipped = Math.min(unreadBodyBytes, chunk.length)
-      unreadBodyBytes -= skipped
-      send(decoder.write(chunk.subarray(skipped)))
-    }
+    const receive = (chunk: Buffer) => send(decoder.write(chunk))
     sockets.set(stream, socket)
     socket.on('data', receive).on('end', () => send(null))
     socket.on('close', () => {
@@ -40,11 +35,13 @@ export function createUpgradeHandler(simulator: Simulator, catchUp: () => void):
   return {
     serve: (machine, incoming, socket, head) => {
       socket.on('error', () => {})
+      // The raw data follows the body, which no upgraded request needs.
+      incoming.resume()
       catchUp()
       const reply = simulator.handle(toRequest(machine, incoming, ''))
       if (reply.kind === 'stream') {
         socket.write(formatHead(reply.status, reply.headers))
-        passInput(reply.stream, socket, head, Number(incoming.headers['content-length'] ?? 0))
+        passInput(reply.stream, socket, head)
       } else if (reply.kind === 'answer') {
         const headers = { ...reply.headers, 'Content-Length': `${Buffer.byteLength(reply.body)}`, Connection: 'close' }
         socket.resume().end(formatHead(reply.status, headers) + reply.body)

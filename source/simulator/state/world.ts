@@ -136,8 +136,7 @@ export type LogStream = {
 }
 
 export type LogSelection =
-  | { readonly kind: 'service' | 'task'; readonly id: string }
-  | { readonly kind: 'container'; readonly id: string }
+  { readonly kind: 'service' | 'task'; readonly id: string } | { readonly kind: 'container'; readonly id: string }
 
 export type LogFormat = {
   readonly hasStdout: boolean

@@ -75,13 +75,7 @@ export type TextContent =
 type NamedObject = 'swarm' | 'node' | 'service' | 'network' | 'volume' | 'secret' | 'config'
 
 export type MapContent =
-  | 'labels'
-  | 'options'
-  | 'volume options'
-  | 'network options'
-  | 'topology'
-  | 'sysctls'
-  | 'left out'
+  'labels' | 'options' | 'volume options' | 'network options' | 'topology' | 'sysctls' | 'left out'
 type TextMap = Readonly<Record<string, string>>
 
 /** Scrubbed copies leave out the text. */

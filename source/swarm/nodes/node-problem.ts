@@ -35,8 +35,7 @@ export type NodeProblem =
 export const lacksAccess = ({ kind }: NodeProblem): boolean => kind === 'no-rule' || kind === 'off'
 
 export type NodeResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: NodeProblem }
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: NodeProblem }
 
 /** `docker system dial-stdio` exists since this version. */
 export const MIN_NODE_VERSION = '18.09'

@@ -62,7 +62,7 @@ function splitActions(text: string): { actions: readonly Action[]; problem: Loca
     const isComment = opening[1] !== undefined
     if (!isComment) actions.push(action)
     at = opening.index + opening[0].length
-    for (let previous: Record<string, string | undefined> = {}; previous.closing === undefined; ) {
+    for (let previous: Record<string, string | undefined> = {}; previous.closing === undefined;) {
       const token = matchAt(TOKEN, text, at)
       if (token === null) {
         const error = explainCharacter(text.charAt(at), previous.name !== undefined, action.tokens.length === 0)

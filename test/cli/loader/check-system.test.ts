@@ -5,18 +5,15 @@ import { checkNodeVersion, checkPlatform } from '../../../source/cli/loader/chec
 
 test('a Node version below the minimum in package.json is rejected, with a command that runs a newer one', () => {
   assert.equal(
-    checkNodeVersion('20.18.3', ['/usr/bin/swarmtop', 'watch', '--on-trouble', "mail -s 'a swarm' ops"]),
-    `swarmtop: Node 20.18.3 is too old, 20.19 or later is needed. This command runs it with Node 24:
-npx -p node@24 node /usr/bin/swarmtop watch --on-trouble 'mail -s '\\''a swarm'\\'' ops'
+    checkNodeVersion('25.9.0', ['/usr/bin/swarmtop', 'watch', '--on-trouble', "mail -s 'a swarm' ops"]),
+    `swarmtop: Node 25.9.0 is too old, 26 or later is needed. This command runs it with Node 26:
+npx -p node@26 node /usr/bin/swarmtop watch --on-trouble 'mail -s '\\''a swarm'\\'' ops'
 `,
   )
-  assert.equal(checkNodeVersion('20.19.0', []), null)
-  assert.match(checkNodeVersion('21.7.3', []) ?? '', /too old, 22\.3 or later/)
-  assert.match(checkNodeVersion('22.2.0', []) ?? '', /^swarmtop: Node 22\.2\.0 is too old/)
-  assert.equal(checkNodeVersion('22.3.0', []), null)
+  assert.equal(checkNodeVersion('26.0.0', []), null)
   assert.equal(checkNodeVersion('100.1.0', []), null)
   const { engines } = JSON.parse(readFileSync('package.json', 'utf8')) as { engines: { node: string } }
-  assert.equal(engines.node, '>=20.19')
+  assert.equal(engines.node, '>=26')
 })
 
 test('Windows gets one sentence that names WSL; Linux and macOS get none', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { render } from 'ink-testing-library'
 import stringWidth from 'string-width'
 import { PaletteContext } from '../../../source/dashboard/components/contexts.ts'

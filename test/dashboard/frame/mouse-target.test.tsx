@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { rowIds } from '../../../source/dashboard/screens/registry.ts'
 import { withUi } from '../../../source/dashboard/state/change-state.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { layoutDashboard } from '../../../source/dashboard/frame/layout-dashboard.ts'
 import type { Band } from '../../../source/dashboard/screens/panels/panel.ts'
 import { placePanels } from '../../../source/dashboard/screens/place-panels.ts'

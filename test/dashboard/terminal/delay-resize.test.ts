@@ -12,5 +12,5 @@ test('a resize draws nothing while another program uses the terminal', () => {
   assert.equal(stream.read(), null)
   isLent = false
   terminal.emitResize(clearInk)
-  assert.equal(String(stream.read()), 'forget \u001b[H\u001b[J')
+  assert.equal(String(stream.read(stream.readableLength)), 'forget \u001b[H\u001b[J')
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import headless from '@xterm/headless'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { diffFrames } from '../../../source/dashboard/terminal/diff-frames.ts'
 import { seeded } from '../../helpers/properties.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { textWidth } from '../../../source/basics/cells.ts'
 import { MASKED_VALUE, quoteForShell, wrapCommand } from '../../../source/basics/shell-command.ts'
 import { copySelected } from '../../../source/dashboard/features/navigation/copy.ts'

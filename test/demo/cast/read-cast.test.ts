@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readCast } from '../../../source/demo/cast/read-cast.ts'
 import { RenderFailed } from '../../../source/demo/render-failed.ts'
 import { seeded } from '../../helpers/properties.ts'

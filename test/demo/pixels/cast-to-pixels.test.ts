@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { EMPTY_CELL } from '../../../source/demo/cast/headless-screen.ts'
 import { DARK_WINDOW } from '../../../source/demo/picture/palette.ts'
 import { castToGif, castToPng } from '../../../source/demo/pixels/cast-to-pixels.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import omggif from 'omggif'
 import { encodeGifFrame, encodeGifStart, GIF_END } from '../../../source/demo/pixels/gif-format.ts'
 import { seededCount } from '../../helpers/properties.ts'

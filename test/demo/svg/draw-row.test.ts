@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createHeadlessScreen } from '../../../source/demo/cast/headless-screen.ts'
 import { DARK_WINDOW } from '../../../source/demo/picture/palette.ts'
 import { drawRow, type RowPiece } from '../../../source/demo/svg/draw-row.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { getField } from '../../../source/basics/objects.ts'
 import { parseTape } from '../../../source/demo/tape/parse-tape.ts'
 import {

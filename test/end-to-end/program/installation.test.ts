@@ -33,18 +33,8 @@ describe('a user starts swarmtop', { skip }, () => {
     assert.equal(readFileSync(join(clone, 'package.json'), 'utf8'), manifest)
   })
 
-  for (const line of [22, 26] as const) {
-    test(`with npx ./${TARBALL}, on Node ${line}`, async t => {
-      const user = await newUser(t, line)
-      const { stderr } = await run('node', ['--version'], user).catch(error => error)
-      // Node 26 needs libatomic.
-      if (/shared libraries/.test(stderr)) return t.skip(stderr.trim())
-      await startWithNpx(t, user, tarball)
-    })
-  }
-
-  test(`with npx ./${TARBALL} and after npm install -g, on Node 24`, async t => {
-    const user = await newUser(t, 24)
+  test(`with npx ./${TARBALL} and after npm install -g`, async t => {
+    const user = await newUser(t, 26)
     await startWithNpx(t, user, tarball)
     const { stderr } = await run('npm', ['install', '-g', tarball], user)
     assert.doesNotMatch(stderr, /install-scripts/)
@@ -57,8 +47,8 @@ describe('a user starts swarmtop', { skip }, () => {
     await startDashboard(t, user, 'swarmtop')
   })
 
-  test('after npm install of a git URL into a project, on Node 20', async t => {
-    const user = await newUser(t, 20)
+  test('after npm install of a git URL into a project', async t => {
+    const user = await newUser(t, 26)
     await run('npm', ['init', '--yes'], user)
     await run('npm', ['install', '--cache', CACHE, `git+${pathToFileURL(clone)}`], user)
     await startDashboard(t, user, 'node_modules/.bin/swarmtop')

@@ -4,15 +4,9 @@ import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 
-/**
- * The oldest supported Node and the last release of each later major version, with their npm. Ubuntu 22.04 has
- * version 12, which is too old.
- */
+/** A supported Node with its npm, and that of Ubuntu 22.04, which is too old. */
 const VERSIONS = {
   12: { node: '12.22.12', npm: '8.5.1' },
-  20: { node: '20.19.0', npm: '10.8.2' },
-  22: { node: '22.24.0', npm: '10.9.11' },
-  24: { node: '24.24.0', npm: '11.21.3' },
   26: { node: '26.15.1', npm: '11.21.3' },
 } as const
 

@@ -26,11 +26,6 @@ describe('the dependencies of swarmtop', () => {
     assert.deepEqual(lock.packages[''].devDependencies, packageJson.devDependencies)
   })
 
-  test('have no libc in the lock file, because npm 10 removes it and so changes each clone', () => {
-    const withLibc = Object.keys(PACKAGES).filter(path => 'libc' in PACKAGES[path])
-    assert.deepEqual(withLibc, [], 'Run npx npm@10 install --package-lock-only')
-  })
-
   test('are in allowScripts if they have an install script', () => {
     const withScript = Object.entries(PACKAGES).flatMap(([path, { hasInstallScript }]) =>
       hasInstallScript === true ? [path.replace(/^.*node_modules\//, '')] : [],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parseContextHost, parseHost } from '../../../source/engine/endpoints/parse-host.ts'
 import { seeded } from '../../helpers/properties.ts'
 import { assertClearSentence, damagedText } from '../../helpers/texts/damaged-input.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { AnswerBuffer } from '../../../source/engine/http/answer-buffer.ts'
 import { seeded } from '../../helpers/properties.ts'
 

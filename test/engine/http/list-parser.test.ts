@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parseExactJson } from '../../../source/basics/exact-json.ts'
 import { runToEnd } from '../../../source/basics/steps.ts'
 import { ListParser } from '../../../source/engine/http/list-parser.ts'

@@ -5,8 +5,7 @@ import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { clusterOf } from '../builders/cluster.ts'
 
 type ProgressAsText =
-  | Extract<Progress, { readonly kind: 'running' }>
-  | { readonly kind: 'converged' | 'failed'; readonly text: string }
+  Extract<Progress, { readonly kind: 'running' }> | { readonly kind: 'converged' | 'failed'; readonly text: string }
 
 /**
  * The progress of an accepted operation as the screen shows it. By default `after` shows the change, which was requested three

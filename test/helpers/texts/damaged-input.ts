@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** One of these valid samples with up to three faults. A fault can leave the sample valid. */
 export const damagedBytes = (samples: readonly (string | Buffer)[]): fc.Arbitrary<Buffer> =>

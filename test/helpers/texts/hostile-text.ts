@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** Escape sequences, and characters to which terminals give different widths. */
 const PARTS: readonly string[] = [

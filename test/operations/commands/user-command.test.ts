@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { formatShellCommand } from '../../../source/basics/shell-command.ts'
 import { splitTypedWords } from '../../../source/basics/typed-words.ts'
 import {

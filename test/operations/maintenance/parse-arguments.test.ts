@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { HOUR_MS } from '../../../source/basics/time-units.ts'
 import { parseConfiguration } from '../../../source/cli/configuration/parse-configuration.ts'
 import { DEFAULT_WORK_SETTINGS, needsSudo } from '../../../source/operations/maintenance/node-work.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { listCreateWords } from '../../../source/operations/create-service.ts'
 import { checkServiceArguments, parseCreateArguments } from '../../../source/operations/new-service/parse-arguments.ts'
 import { buildServiceSpec } from '../../../source/operations/new-service/service-options.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type RebalanceRow, suggestRebalance } from '../../../source/operations/rebalance/suggest-rebalance.ts'
 import type { ApiInfo, ApiVersion } from '../../../source/swarm/api/info.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'

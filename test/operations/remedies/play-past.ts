@@ -1,5 +1,5 @@
 /* Swarms with a random past and present trouble, and a log of what their tasks have really done. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { createStackStart } from '../../../source/operations/stacks/start-stack.ts'
 import { createStackStop } from '../../../source/operations/stacks/stop-stack.ts'

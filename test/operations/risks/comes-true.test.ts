@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
 import { colourOf } from '../../../source/operations/consequences/consequence.ts'
 import { createQuestion } from '../../../source/operations/questions/create-question.ts'

@@ -3,7 +3,7 @@
  * simulator's world. A twin of the swarm without the operations shows what happens anyway.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { colourOf } from '../../../source/operations/consequences/consequence.ts'
 import { createEditOperation } from '../../../source/operations/edit-service.ts'
 import { guardOperations } from '../../../source/operations/guard-operation.ts'

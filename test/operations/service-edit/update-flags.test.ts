@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { buildServiceSpec } from '../../../source/operations/new-service/service-options.ts'
 import { parseUpdateArguments } from '../../../source/operations/service-edit/update-arguments.ts'
 import { applyFlags } from '../../../source/operations/service-edit/update-flags.ts'

@@ -275,7 +275,7 @@ test('nodes that have not reported to a new leader yet count as up, and are name
   runService(first, 'cache', { on })
   first.strike('node1', 'poweroff')
   const [{ raft }] = Object.values(first.simulator.world.swarms)
-  for (const { term } = raft; raft.term === term; ) first.pass(100)
+  for (const { term } = raft; raft.term === term;) first.pass(100)
   const swarm = driveSwarm(first.simulator, 'node2')
   assert.equal(findNode(swarm, 'node4').Status.State, 'unknown')
   const { cases, presumptions } = whatIf(swarm, 'node4')

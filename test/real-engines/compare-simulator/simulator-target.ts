@@ -101,7 +101,7 @@ function startClock(step: (ms: number) => Promise<unknown>) {
   }
   const running = run()
   const pass = async (ms: number): Promise<void> => {
-    for (const until = now + ms; now < until && !isOver; ) await sleep(5)
+    for (const until = now + ms; now < until && !isOver;) await sleep(5)
   }
 
   return {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { BlockList, isIPv4, isIPv6 } from 'node:net'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createAddressReplacer } from '../../../source/recording/scrub/addresses.ts'
 import { seeded } from '../../helpers/properties.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { ResultDetail } from '../../../source/operations/progress/result-detail.ts'
 import type { SequenceStop } from '../../../source/operations/sequence.ts'
 import type { RecordedEntry, RecordedLine, RecordedState } from '../../../source/recording/line.ts'

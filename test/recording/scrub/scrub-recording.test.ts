@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { RecordedLine } from '../../../source/recording/line.ts'
 import { parseLine } from '../../../source/recording/parse-line.ts'
 import { recordState } from '../../../source/recording/record-state.ts'

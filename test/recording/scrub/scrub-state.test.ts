@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { RecordedState } from '../../../source/recording/line.ts'
 import { createRecordingScrubber } from '../../../source/recording/scrub/scrub-recording.ts'
 import { newTrustRootExpiringAt } from '../../../source/simulator/state/root-certificate.ts'

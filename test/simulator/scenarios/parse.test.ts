@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readScenarioText } from '../../../source/simulator/scenarios/built-in/read-text.ts'
 import { parseScenario } from '../../../source/simulator/scenarios/parse.ts'
 import { findBehaviour } from '../../../source/simulator/state/images.ts'

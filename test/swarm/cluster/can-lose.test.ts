@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
 import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'

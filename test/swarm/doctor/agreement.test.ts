@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sum } from '../../../source/basics/amounts.ts'
 import { diagnosisOf } from '../../../source/dashboard/screens/doctor/diagnosis.ts'
 import { listProblems } from '../../../source/dashboard/screens/problems/problem-list.ts'
@@ -304,7 +304,7 @@ test('a rolling update of a healthy swarm raises no alarm', context => {
       const spec = serviceSpec('web', { image: 'stubborn:1', replicas, ports: [80], update })
       const seen = startSwarm(context, settings, [withContainer(spec, { StopGracePeriod: graceS * 1e9 })])
       seen.swarm.changeService('web', old => withContainer(old, { Image: image }))
-      for (let isDone = false; !isDone; ) {
+      for (let isDone = false; !isDone;) {
         const {
           verdict,
           services: [web],

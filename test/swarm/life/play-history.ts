@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Alert, describeChange } from '../../../source/cli/commands/watch/alert.ts'
 import { createProblemFinder } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { followProblems } from '../../../source/cli/commands/watch/follow-problems.ts'

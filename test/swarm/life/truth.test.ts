@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import { sweepRuns } from '../../helpers/sweeps.ts'
 import { compareAlerts, findFalseAlerts } from './judge-alerts.ts'

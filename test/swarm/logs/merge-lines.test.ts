@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { LogLine } from '../../../source/swarm/logs/line.ts'
 import { LogDeduplicator, LogMerger } from '../../../source/swarm/logs/merge-lines.ts'
 import { logLine, logLines } from '../../helpers/builders/log-lines.ts'

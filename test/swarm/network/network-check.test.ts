@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isJsonObject, parseJsonOrNull } from '../../../source/basics/objects.ts'
 import { compareTable, findLastingDifferences, readNetworkTable } from '../../../source/swarm/network/compare-tables.ts'
 import { explainNetworkFault } from '../../../source/swarm/network/explain-fault.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import { explainDownReason } from '../../../source/swarm/cluster/down-reason.ts'

@@ -147,7 +147,7 @@ function DocumentRow({ line: { row, fold }, options: { search, hiddenColumns } }
 
 const FOLDABLE_FIELD: Look = { ...FIELD, bold: true }
 
-const toPattern = (text: string): RegExp => new RegExp(text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'), 'gi')
+const toPattern = (text: string): RegExp => new RegExp(RegExp.escape(text), 'gi')
 
 /** Few characters need more UTF-16 units, even with combining marks. Longer text is cut before it is measured. */
 const MAX_UNITS_PER_CELL = 8

@@ -8,13 +8,7 @@ import { MASK, NOT_RECORDED } from '../../../swarm/masking/masking.ts'
 import type { DocumentFormat } from '../../state/screen.ts'
 
 export type DocumentValue =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | readonly DocumentValue[]
-  | { readonly [name: string]: DocumentValue }
+  null | boolean | number | bigint | string | readonly DocumentValue[] | { readonly [name: string]: DocumentValue }
 
 /** How an object is written, and whether its secret values are visible. */
 export type DocumentView = {

@@ -32,7 +32,7 @@ function parse(text: string): Search {
   const [, expression] = /^\/(.+)\/$/.exec(text) ?? []
   if (text === '') return { pattern: null, problem: null }
   try {
-    const pattern = new RegExp(expression ?? escapeExpression(text), 'giu')
+    const pattern = new RegExp(expression ?? RegExp.escape(text), 'giu')
     if (expression !== undefined) REGULAR_EXPRESSIONS.add(pattern)
     return { pattern, problem: null }
   } catch (error) {
@@ -41,8 +41,6 @@ function parse(text: string): Search {
     return { pattern: null, problem: { summary, text: `${text} ${summary}: ${reason}` } }
   }
 }
-
-const escapeExpression = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')
 
 /** Characters of a line that are searched: some lines are whole files. */
 const MAX_SEARCHED_LENGTH = 16_384

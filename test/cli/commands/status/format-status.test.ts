@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { stripVTControlCharacters } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { formatStatus } from '../../../../source/cli/commands/status/format-status.ts'
 import type { TextOptions } from '../../../../source/cli/printer.ts'
 import { judgeCluster } from '../../../../source/operations/remedies/judge-cluster.ts'

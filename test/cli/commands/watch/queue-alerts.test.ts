@@ -32,7 +32,7 @@ function createQueue() {
     },
     /** What is sent while each command ends at once. */
     drain: async () => {
-      for (let count = -1; count !== sent.length; ) {
+      for (let count = -1; count !== sent.length;) {
         count = sent.length
         end()
         await setImmediate()

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Alert } from '../../../../source/cli/commands/watch/alert.ts'
 import { AlertQueue } from '../../../../source/cli/commands/watch/queue-alerts.ts'
 import { HeldClock } from '../../../helpers/held-clock.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { textWidth } from '../../../../source/basics/cells.ts'
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { slotBarRow, taskCaptionsRow } from '../../../../source/dashboard/components/slots/slot-bar.ts'

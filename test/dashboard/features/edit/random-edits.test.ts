@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parseDocument } from 'yaml'
 import { readPath } from '../../../../source/operations/service-edit/merge-specs.ts'
 import { seeded } from '../../../helpers/properties.ts'

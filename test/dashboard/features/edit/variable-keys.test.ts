@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { maskUserSecrets } from '../../../../source/demo/redact-state.ts'
 import { seeded } from '../../../helpers/properties.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'

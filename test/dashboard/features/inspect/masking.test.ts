@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { textOfLine } from '../../../../source/dashboard/screens/inspect/document.ts'
 import { unfoldedLines } from '../../../../source/dashboard/screens/inspect/document-lines.ts'
 import { documentText } from '../../../../source/dashboard/screens/inspect/document-text.ts'

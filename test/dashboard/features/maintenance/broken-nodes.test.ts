@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { needsUser } from '../../../../source/dashboard/screens/maintenance/maintenance-text.ts'
 import { HAS_USUAL_CASES, seeded } from '../../../helpers/properties.ts'
 import { serviceSpec, setHistoryLimit, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'

@@ -1,7 +1,7 @@
 /* A sequence or a maintenance is disturbed at a random moment. `judge-operators.ts` has the rules. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { seeded } from '../../../helpers/properties.ts'
 import { createSharedSwarm, SERVICES, SPARE, TIGHT_SERVICES } from './shared-swarm.ts'
 

@@ -2,7 +2,7 @@
  * Plays a sequence by keys on services with a past. The judge reads only the simulator, the confirmation and the result.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describeEntry } from '../../../../source/dashboard/state/journal-text.ts'
 import { simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 import { setImageBehaviour } from '../../../helpers/simulator/ending-services.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parse } from 'yaml'
 import { textOfLine } from '../../../../source/dashboard/screens/inspect/document.ts'
 import { findDocumentChanges } from '../../../../source/dashboard/screens/inspect/document-changes.ts'

@@ -753,7 +753,7 @@ for (const name of ['night.jsonl', 'night.jsonl.gz']) {
     const file = folderWith(context)(name)
     const { recorder, app } = await recordTo(file, { openFile: openWithFailingWrite(5) })
     let written = 0
-    for (let isStopped = false; !isStopped; ) {
+    for (let isStopped = false; !isStopped;) {
       app.readNext(webReading(3, written))
       await recorder.whenWritten()
       isStopped = await Promise.race([recorder.whenStopped.then(() => true), setImmediate(false)])

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { execFile, spawnSync } from 'node:child_process'
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { execFile } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { promisify } from 'node:util'
@@ -13,28 +13,12 @@ import { openTerminal } from '../../helpers/terminal/terminal.ts'
 const ROOT = join(import.meta.dirname, '../../..')
 const run = promisify(execFile)
 
-const { PATH = '', SWARMTOP_LAB } = process.env
-const hasNode20 = folder => String(spawnSync(join(folder, 'node'), ['--version']).stdout).startsWith('v20.')
-const nodeFolder = PATH.split(delimiter).find(hasNode20)
-const skip = nodeFolder === undefined && SWARMTOP_LAB !== 'required' && 'the PATH has no Node 20'
-
-test('npm install in a clone prints no warning on Node 20, but prints an error', { skip }, async t => {
-  const clone = temporaryFolder(t)
-  for (const file of ['.npmrc', 'package.json', 'package-lock.json']) copyFileSync(join(ROOT, file), join(clone, file))
-  const path = [nodeFolder, PATH].join(delimiter)
-  const user = { cwd: clone, env: { PATH: path, HOME: temporaryFolder(t), npm_config_update_notifier: 'false' } }
-  const install = (...rest) => run('npm', ['install', '--dry-run', '--offline', '--ignore-scripts', ...rest], user)
-  assert.equal((await install()).stderr, '')
-  await assert.rejects(install('./missing.tgz'), { stderr: /npm error .*missing\.tgz/ })
-})
-
-describe('the installed package on Node 20', { skip }, () => {
+describe('the installed package', () => {
   const folder = temporaryFolder({ after })
-  const path = [join(folder, 'bin'), nodeFolder, PATH].join(delimiter)
+  const path = [join(folder, 'bin'), process.env.PATH].join(delimiter)
   const user = { cwd: folder, env: { PATH: path, HOME: folder, LANG: 'C.UTF-8' } }
 
   before(async () => {
-    assert.ok(nodeFolder, 'Add the folder of a Node 20 to the end of the PATH.')
     // Its scripts would build the program again, while other tests use it.
     const packed = await run('npm', ['pack', '--ignore-scripts', '--pack-destination', folder], { cwd: ROOT })
     const tarball = join(folder, packed.stdout.trim().split('\n').at(-1))
@@ -46,15 +30,6 @@ describe('the installed package on Node 20', { skip }, () => {
     assert.equal(stderr, '')
     return { code, out: stdout }
   }
-
-  test('has only syntax that this Node knows, also in its libraries', async () => {
-    const dist = join(folder, 'lib/node_modules/swarmtop/dist')
-    const files = readdirSync(dist).filter(name => name.endsWith('.js'))
-    assert.ok(files.includes('plan-worker.js'))
-    const compile =
-      'for (const file of process.argv.slice(1)) new Function(fs.readFileSync(file, "utf8").replace(/^#!.*/, ""))'
-    await run('node', ['--eval', compile, ...files], { ...user, cwd: dist })
-  })
 
   test('drains a node, with a plan from the worker thread', async t => {
     const command = ['sh', '-c', 'exec swarmtop --simulate "$0" --speed 4 2>errors', STILL_SWARM]
@@ -82,12 +57,14 @@ describe('the installed package on Node 20', { skip }, () => {
   })
 
   for (const format of ['svg', 'png', 'gif']) {
-    test(`renders the same ${format} as the Node of the build`, async () => {
-      const [tape, old, current] = ['drain.tape', `old.${format}`, `current.${format}`].map(name => join(folder, name))
+    test(`renders the same ${format} as the clone`, async () => {
+      const [tape, installed, current] = ['drain.tape', `installed.${format}`, `current.${format}`].map(name =>
+        join(folder, name),
+      )
       writeFileSync(tape, 'Type "9"\nSleep 1s\nType "1d"\nSleep 1s\n')
-      assert.equal((await runInstalled('render', tape, '--output', old)).code, 0)
+      assert.equal((await runInstalled('render', tape, '--output', installed)).code, 0)
       await swarmtop(['render', tape, '--output', current]).run()
-      assert.ok(readFileSync(old).equals(readFileSync(current)))
+      assert.ok(readFileSync(installed).equals(readFileSync(current)))
     })
   }
 })
