@@ -6,7 +6,7 @@ import { visibleText } from '../../source/basics/visible-text.ts'
 import { seeded } from '../helpers/properties.ts'
 import { hostileText } from '../helpers/texts/hostile-text.ts'
 
-test('a cut text still fits when it is made visible for the terminal', () => {
+test('a cut text still fits when it is made visible for the terminal', async () => {
   const property = fc.property(hostileText, fc.integer({ min: 1, max: 20 }), (hostile, width) => {
     const text = visibleText(hostile)
     const cuts = [cutStart, cutMiddle, cutEnd].map(cut => cut(text, width, '…'))
@@ -14,5 +14,5 @@ test('a cut text still fits when it is made visible for the terminal', () => {
       assert.ok(textWidth(visibleText(cut)) <= width, cut)
     }
   })
-  fc.assert(property, seeded(300))
+  await fc.assert(property, seeded(300))
 })

@@ -23,7 +23,7 @@ test('what is measured by its length is drawn as it is', () => {
   assert.deepEqual(wrong, [])
 })
 
-test('what is divided without the real segmenter is divided as it would', () => {
+test('what is divided without the real segmenter is divided as it would', async () => {
   const isNarrow = new RegExp(`[${NARROW} -~\\n\\u001b]`)
   const narrow = Array.from({ length: 0x10000 }, (_, code) => String.fromCharCode(code)).filter(character =>
     isNarrow.test(character),
@@ -37,7 +37,7 @@ test('what is divided without the real segmenter is divided as it would', () => 
   const quick = new FastSegmenter()
   const divide = (segmenter: Pick<Intl.Segmenter, 'segment'> | FastSegmenter, text: string) =>
     Array.from(segmenter.segment(text), ({ segment, index }) => [segment, index])
-  fc.assert(
+  await fc.assert(
     fc.property(texts, text => assert.deepEqual(divide(quick, text), divide(real, text))),
     seeded(),
   )
@@ -46,7 +46,7 @@ test('what is divided without the real segmenter is divided as it would', () => 
     return found === undefined ? null : [found.segment, found.index]
   }
   const places = fc.integer({ min: -1, max: 12 })
-  fc.assert(
+  await fc.assert(
     fc.property(texts, places, (text, index) =>
       assert.deepEqual(grapheme(quick, text, index), grapheme(real, text, index)),
     ),

@@ -34,8 +34,8 @@ const versions = fc.array(
 const sortSlowly = (list: readonly Item[]): readonly Item[] =>
   [...'abcde'].flatMap(id => list.find(item => item.id === id) ?? [])
 
-test('the changes between two versions turn the list and its groups into the next version', () => {
-  fc.assert(
+test('the changes between two versions turn the list and its groups into the next version', async () => {
+  await fc.assert(
     fc.property(versions, lists => {
       let before: readonly Item[] = []
       let groups: Groups<Item> = new Map()
@@ -54,9 +54,9 @@ test('the changes between two versions turn the list and its groups into the nex
   )
 })
 
-test('only new items are converted, and each removed item is reported', () => {
+test('only new items are converted, and each removed item is reported', async () => {
   const format = (item: Item) => item.id + item.group
-  fc.assert(
+  await fc.assert(
     fc.property(versions, lists => {
       let before: ConvertedList<Item, string> = NOTHING_CONVERTED
       for (const list of lists) {

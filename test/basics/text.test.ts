@@ -37,9 +37,9 @@ for (const texts of ASCENDING) {
   })
 }
 
-test('the order is consistent: antisymmetric and transitive, and only equal texts compare as equal', () => {
+test('the order is consistent: antisymmetric and transitive, and only equal texts compare as equal', async () => {
   const text = fc.stringMatching(/^[a0-2.]{0,6}$/)
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, text, (a, b, c) => {
       assert.equal(Math.sign(compareNaturally(a, b)), -Math.sign(compareNaturally(b, a)) || 0)
       assert.equal(compareNaturally(a, b) === 0, a === b)

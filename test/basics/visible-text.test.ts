@@ -48,8 +48,8 @@ for (const [title, text, shown, inAscii] of CASES) {
   })
 }
 
-test('no control character is left, and a second call changes nothing', () => {
-  fc.assert(
+test('no control character is left, and a second call changes nothing', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: anyCharacter }), fc.boolean(), (text, isAscii) => {
       const shown = visibleText(text, isAscii)
       assert.doesNotMatch(shown, /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/u)
@@ -59,8 +59,8 @@ test('no control character is left, and a second call changes nothing', () => {
   )
 })
 
-test('no character joins its neighbours, and each has a width', () => {
-  fc.assert(
+test('no character joins its neighbours, and each has a width', async () => {
+  await fc.assert(
     fc.property(hostileText, text => {
       const shown = visibleText(text)
       const width = Array.from(splitGraphemes(shown)).reduce((sum, { segment }) => {
@@ -84,13 +84,13 @@ test('control and invisible characters are escaped in JSON', () => {
   )
 })
 
-test('any JSON keeps its value and has no control characters', () => {
+test('any JSON keeps its value and has no control characters', async () => {
   const text = fc.oneof(
     fc.string({ unit: anyCharacter }),
     fc.constantFrom('\u009b2J', 'a\u202eb', '\\\u2028', '\u{e0041}'),
   )
   const value = fc.oneof(fc.jsonValue(), fc.dictionary(text, fc.array(text)))
-  fc.assert(
+  await fc.assert(
     fc.property(value, fc.constantFrom(0, 2), (before, indent) => {
       const json = JSON.stringify(before, null, indent)
       assert.deepEqual(JSON.parse(visibleJson(json)), JSON.parse(json))

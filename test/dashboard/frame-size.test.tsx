@@ -47,8 +47,8 @@ const OVERLAYS: readonly ((state: State) => State)[] = [
 /** Panels use the full width, so each of their lines must be as wide as the terminal. */
 const isPanelLine = (line: string) => /^[│┃┌┏└┗|+]/.test(line)
 
-test('a frame is never wider or higher than the terminal', () => {
-  fc.assert(
+test('a frame is never wider or higher than the terminal', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 40, max: 220 }),
       fc.integer({ min: 3, max: 60 }),

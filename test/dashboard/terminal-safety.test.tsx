@@ -61,7 +61,7 @@ for (const [size, [columns, rows, isAscii]] of SIZES.entries()) {
         // The details of a finding leave out a line break before a space.
         .filter(text => view.focus !== 'doctor' || !/[\n\r\u2028] /.test(text))
         .filter(text => isMasked(text) === isMasked(fillText(text, isAscii)))
-      const property = fc.asyncProperty(texts, async text => {
+      const property = fc.property(texts, async text => {
         const harmless = stateWithText(fillText(text, isAscii), { columns, rows, view })
         const hostile = stateWithText(text, { columns, rows, view })
         const screen = openScreen(harmless, { isAscii })

@@ -16,9 +16,9 @@ function parseChunks(bytes: Buffer, cuts: readonly number[] = []): readonly LogF
 
 const formatFrames = (frames: readonly LogFrame[]) => frames.map(({ stream, payload }) => `${stream} ${payload}`)
 
-test('Frames are the same wherever the chunks end', () => {
+test('Frames are the same wherever the chunks end', async () => {
   const line = fc.record({ stream: fc.constantFrom(1, 2, 3), text: fc.string({ unit: 'grapheme', maxLength: 60 }) })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), fc.array(fc.nat()), (lines, cuts) => {
       const frames = parseChunks(Buffer.concat(lines.map(logFrame)), cuts)
       assert.deepEqual(
@@ -30,9 +30,9 @@ test('Frames are the same wherever the chunks end', () => {
   )
 })
 
-test('Each line of a log without frames is a frame, wherever the chunks end', () => {
+test('Each line of a log without frames is a frame, wherever the chunks end', async () => {
   const text = fc.string({ unit: 'grapheme', maxLength: 60 }).map(part => part.replace(/[\r\n]/g, ''))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text, { minLength: 1 }), fc.array(fc.nat()), (lines, cuts) => {
       const bytes = Buffer.from(lines.map(part => `2026-11-21T12:00:00Z ${part}\r\n`).join(''))
       assert.deepEqual(
@@ -84,7 +84,7 @@ test('A stream that is not a log is detected', () => {
   assert.equal(frames.push(Buffer.from('no header')), null)
 })
 
-test('A damaged log has the same frames or is refused, wherever the chunks end', () => {
+test('A damaged log has the same frames or is refused, wherever the chunks end', async () => {
   const lines = ['GET /cart 200', '', 'timeout 蜂'].map(text => `2026-11-21T12:00:00Z ${text}`)
   const samples = [Buffer.concat(lines.map(text => logFrame({ text }))), lines.join('\r\n')]
   const property = fc.property(damagedBytes(samples), anyCuts, (bytes, cuts) => {
@@ -96,5 +96,5 @@ test('A damaged log has the same frames or is refused, wherever the chunks end',
     assert.deepEqual(frames, parseChunks(bytes))
     for (const { stream, payload } of frames) assert.ok(stream <= 3 && bytes.includes(payload))
   })
-  fc.assert(property, seeded(200))
+  await fc.assert(property, seeded(200))
 })

@@ -104,9 +104,9 @@ test('a program without a signal outlives this process, however much it prints t
   assert.equal(await waitFor('the end', () => readFileSync(join(folder, 'result'), 'utf8') || null), 'complete\n')
 })
 
-test('the tail is the end of the output without its cut line, however the chunks are split', () => {
+test('the tail is the end of the output without its cut line, however the chunks are split', async () => {
   const whole = Buffer.from(Array.from({ length: 150_000 }, (_, index) => `${index}\n`).join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(300_000), { maxLength: 8 }), sizes => {
       const tail = new OutputTail()
       let at = 0

@@ -86,7 +86,7 @@ test('reports the position of a full-width colon', () => {
   }
 })
 
-test('never throws', () => {
+test('never throws', async () => {
   const piece = fc.constantFrom(
     'a',
     ':',
@@ -108,7 +108,7 @@ test('never throws', () => {
     ',',
   )
   const text = fc.array(piece, { maxLength: 60 }).map(pieces => pieces.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(text, text => void parseYaml(text)),
     seeded(),
   )

@@ -92,7 +92,7 @@ const draw = (ink, trees, columns: number): string =>
     { columns },
   )
 
-test('the patched Ink draws random trees of boxes as the original does, whatever it has drawn before', () => {
+test('the patched Ink draws random trees of boxes as the original does, whatever it has drawn before', async () => {
   const check = (one, other, props, columns: number) => {
     // Each frame repeats a part of the one before, so that the caches are used.
     const frames = [
@@ -108,7 +108,7 @@ test('the patched Ink draws random trees of boxes as the original does, whatever
       assert.equal(draw(patched, trees, width), draw(original, trees, width))
     }
   }
-  fc.assert(fc.property(anyTree, anyTree, boxProps, between(8, 30), check), seeded(80))
+  await fc.assert(fc.property(anyTree, anyTree, boxProps, between(8, 30), check), seeded(80))
 })
 
 const at = (left: number, text: string) => ({
@@ -117,7 +117,7 @@ const at = (left: number, text: string) => ({
   children: [{ type: 'Text', props: {}, children: [text] }],
 })
 
-test('rows of narrow characters are the same, also if their texts overlap or leave a style open', () => {
+test('rows of narrow characters are the same, also if their texts overlap or leave a style open', async () => {
   const style = fc.constantFrom('', '0', '1', '2', '22', '7', '31', '39', '1;44', '49', '38;5;208', '48;2;1;2;3')
   const word = fc.oneof(
     fc.constantFrom('a', 'node', ' ', 'é', '─│', '▇●'),
@@ -125,7 +125,7 @@ test('rows of narrow characters are the same, also if their texts overlap or lea
   )
   const write = fc.tuple(between(-2, 18), fc.array(word)).map(([left, words]) => at(left, words.join('')))
   const check = trees => assert.equal(draw(patched, trees, 20), draw(original, trees, 20))
-  fc.assert(fc.property(fc.array(write, { minLength: 1, maxLength: 4 }), check), seeded(300))
+  await fc.assert(fc.property(fc.array(write, { minLength: 1, maxLength: 4 }), check), seeded(300))
 })
 
 test('a control character is removed from a text that is clean otherwise', () => {

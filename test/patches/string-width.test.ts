@@ -17,7 +17,7 @@ test('the patched string-width measures each character as the original does', ()
   }
 })
 
-test('the patched string-width measures emoji and escape sequences as the original does', () => {
+test('the patched string-width measures emoji and escape sequences as the original does', async () => {
   const check = (text: string) => assert.equal(stringWidth(text), originalWidth(text))
-  fc.assert(fc.property(fc.oneof(hostileText, fc.string({ unit: 'grapheme' })), check), seeded())
+  await fc.assert(fc.property(fc.oneof(hostileText, fc.string({ unit: 'grapheme' })), check), seeded())
 })

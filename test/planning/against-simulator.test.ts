@@ -111,8 +111,8 @@ const ASSIGNED_LAST: [number, RandomCase] = [
 ]
 const EXAMPLES = [...COMPETING, STUCK_UPDATE, CROWDED_NODES, ASSIGNED_LAST]
 
-test('a plan matches what the operation does in the swarm', () => {
-  fc.assert(
+test('a plan matches what the operation does in the swarm', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 1e6 }),
       randomCase,
@@ -179,8 +179,8 @@ const JUST_CREATED = {
   last: 'redis:8',
 } as const
 
-test('a plan shows every task that changes, whatever state the service is in', () => {
-  fc.assert(
+test('a plan shows every task that changes, whatever state the service is in', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 1e6 }),
       updateCase,

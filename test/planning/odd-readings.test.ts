@@ -35,7 +35,7 @@ test('a reading without a manager gives an estimate, and no refusal', () => {
   )
 })
 
-test('a reading with missing or invalid fields still gives a plan', () => {
+test('a reading with missing or invalid fields still gives a plan', async () => {
   const swarm = simulatedSwarm({ managers: 1, workers: 2 })
   swarm.create(serviceSpec('api', { replicas: 3, memoryBytes: 1e9, constraints: ['node.role==worker'] }))
   swarm.create(serviceSpec('agent', { replicas: 'global', ports: [80] }))
@@ -43,7 +43,7 @@ test('a reading with missing or invalid fields still gives a plan', () => {
   const reading = readingOf(swarm)
   const operations = [onNode(swarm, 'drain', 'node2'), forceUpdate(swarm, 'api')]
   const damage = fc.array(fc.tuple(fc.nat(), fc.constantFrom(...ODD_VALUES)), { minLength: 1, maxLength: 12 })
-  fc.assert(
+  await fc.assert(
     fc.property(damage, damages => {
       const odd = structuredClone(reading)
       const fields = [...fieldsIn(odd)]

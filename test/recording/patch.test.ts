@@ -81,8 +81,8 @@ const json = fc
   }))
   .value.map(value => JSON.parse(JSON.stringify(value)) as Json)
 
-test('the patch between two values turns the first into the second, also after it was written to a file', () => {
-  fc.assert(
+test('the patch between two values turns the first into the second, also after it was written to a file', async () => {
+  await fc.assert(
     fc.property(json, json, (before, after) => {
       const original = JSON.stringify(before)
       const patch = diffJson(before, after)
@@ -94,8 +94,8 @@ test('the patch between two values turns the first into the second, also after i
   )
 })
 
-test('a valid patch can be applied to any value', () => {
-  fc.assert(
+test('a valid patch can be applied to any value', async () => {
+  await fc.assert(
     fc.property(json, json, (value, patch) => void applyPatch(value, asPatch(patch))),
     seeded(1000),
   )

@@ -275,7 +275,7 @@ test('if any byte is damaged, the rest is read, with at most one notice', async 
   const bytes = Buffer.from(TEXT)
   const headerLength = TEXT.indexOf('\n') + 1
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: headerLength, max: bytes.length - 1 }), fc.nat(255), async (at, byte) => {
+    fc.property(fc.integer({ min: headerLength, max: bytes.length - 1 }), fc.nat(255), async (at, byte) => {
       writeFileSync(path('damaged'), Buffer.concat([bytes.with(at, byte), bytes, bytes]))
       const opened = await openRecording(path('damaged'))
       // A damaged kind also looks like one of a newer version.
@@ -442,7 +442,7 @@ test('a large compressed file is read up to the damage, too', async context => {
 test('any file is read or refused with a sentence, and the patches in it can be applied', async context => {
   const path = folderWith(context)
   await fc.assert(
-    fc.asyncProperty(damagedBytes([TEXT, gzipSync(TEXT)]), async bytes => {
+    fc.property(damagedBytes([TEXT, gzipSync(TEXT)]), async bytes => {
       writeFileSync(path('damaged'), bytes)
       await readOrRefuse(path('damaged'))
     }),
@@ -450,7 +450,7 @@ test('any file is read or refused with a sentence, and the patches in it can be 
   )
   const strangeLine = fc.tuple(fc.constantFrom(...LINES), fc.jsonValue({ maxDepth: 3 }), fc.nat())
   await fc.assert(
-    fc.asyncProperty(fc.array(strangeLine, { maxLength: 3 }), async strange => {
+    fc.property(fc.array(strangeLine, { maxLength: 3 }), async strange => {
       const lines = strange.map(([line, value, number]) => replacePart(line, value, number))
       writeFileSync(path('strange'), TEXT + textOf(lines as object[]))
       await readOrRefuse(path('strange'))

@@ -318,8 +318,8 @@ const anyReading = fc
     return JSON.parse(JSON.stringify(reading)) as ApiReading
   })
 
-test('patches in order reproduce the states, whatever an engine answers', () => {
-  fc.assert(
+test('patches in order reproduce the states, whatever an engine answers', async () => {
+  await fc.assert(
     fc.property(fc.array(anyReading, { minLength: 1, maxLength: 4 }), readings => {
       readings.reduce(recordAndCheck, EMPTY_RECORDER_STATE)
     }),
@@ -327,9 +327,9 @@ test('patches in order reproduce the states, whatever an engine answers', () => 
   )
 })
 
-test('isRecordOf is true only for the result of record', () => {
+test('isRecordOf is true only for the result of record', async () => {
   const values = fc.tuple(fc.constantFrom(...RECORDED_BY), fc.jsonValue(), fc.nat(), fc.jsonValue(), fc.nat())
-  fc.assert(
+  await fc.assert(
     fc.property(values, ([[allowed, base], value, number, other, otherNumber]) => {
       const one = replacePart(base, value, number)
       const two = replacePart(base, other, otherNumber)

@@ -35,11 +35,11 @@ suite('untrusted text in Markdown', () => {
     assert.equal(codeSpan(`${'x'.repeat(299)}🐳`), `\`${'x'.repeat(299)}\ufffd…\``)
   })
 
-  test('no text can leave its code span after printing', () => {
+  test('no text can leave its code span after printing', async () => {
     const hostile = fc.string({
       unit: fc.constantFrom('`', '``', '\\', '\n', '\r', ' ', '<', '|', '[x](y)', 'a', '\u2028', '\ufe0f', '🐳\u200d'),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(hostile, text => {
         assert.equal(withoutCode(visibleText(`- ${codeSpan(text)} and on`)), '- • and on')
         const cell = visibleText(tableCodeSpan(text))

@@ -660,8 +660,8 @@ suite('the times of a report', () => {
     ),
   })
 
-  test('add up to the span, and services are below target only while the swarm is visible', () => {
-    fc.assert(
+  test('add up to the span, and services are below target only while the swarm is visible', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), fc.nat(600), fc.nat(600), (steps, start, length) => {
         const lines = historyOf(steps)
         const tracker = createVisibilityTracker()

@@ -47,6 +47,7 @@ test('every property takes the shared seed, in a file that test:properties runs'
     const count = (pattern: RegExp): number => code.match(pattern)?.length ?? 0
     const properties = count(/\bfc\s*\.(?:assert|check|sample)\(/g)
     assert.equal(count(/\bseeded(?:Count)?\(/g), properties, `${file} needs seeded() once for each property`)
+    assert.equal(count(/\bawait fc\s*\./g), properties, `${file} must await each property, or a failure gets lost`)
     const ownChance = /env\.\w*(?:SEED|RUNS)\b|\bnumRuns\b|Math\.random\(|seeded\(\w*\),\s+seed: \d/g
     assert.equal(count(ownChance), 0, `${file} must take its seed and its runs from helpers/properties.ts`)
     const isRandom = properties > 0 || (file.includes('.test.') && count(/\b(?:seedRandom|monkey)\(/g) > 0)

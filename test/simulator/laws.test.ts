@@ -88,8 +88,8 @@ const history = fc
   ])
 const seed = fc.integer({ min: 0, max: 1_000_000 })
 
-test('the laws of a swarm hold after every step of a random history', () => {
-  fc.assert(
+test('the laws of a swarm hold after every step of a random history', async () => {
+  await fc.assert(
     fc.property(seed, history, (seed, steps) => {
       const swarm = simulatedSwarm({ seed, images: IMAGES, memoryBytes: TIGHT_MEMORY_BYTES })
       let before: Readonly<Record<string, StoredTask>> = {}
@@ -107,8 +107,8 @@ test('the laws of a swarm hold after every step of a random history', () => {
   )
 })
 
-test('the same seed and the same calls give the same bytes, even if the world is saved and loaded in between', () => {
-  fc.assert(
+test('the same seed and the same calls give the same bytes, even if the world is saved and loaded in between', async () => {
+  await fc.assert(
     fc.property(seed, history, fc.nat(40), (seed, steps, at) => {
       const swarm = simulatedSwarm({ seed, images: IMAGES })
       let other = simulatedSwarm({ seed, images: IMAGES })
@@ -123,8 +123,8 @@ test('the same seed and the same calls give the same bytes, even if the world is
   )
 })
 
-test('every service reaches its desired number of tasks once all nodes are active and all images work', () => {
-  fc.assert(
+test('every service reaches its desired number of tasks once all nodes are active and all images work', async () => {
+  await fc.assert(
     fc.property(seed, history, (seed, steps) => {
       const swarm = simulatedSwarm({ seed, images: IMAGES })
       for (const step of steps) runStep(swarm, step)
@@ -151,8 +151,8 @@ test('every service reaches its desired number of tasks once all nodes are activ
   )
 })
 
-test('each term has one leader, no write succeeds without a majority, and no confirmed write is lost', () => {
-  fc.assert(
+test('each term has one leader, no write succeeds without a majority, and no confirmed write is lost', async () => {
+  await fc.assert(
     fc.property(seed, history, (seed, steps) => {
       const swarm = simulatedSwarm({ seed, images: IMAGES })
       const { world } = swarm.simulator

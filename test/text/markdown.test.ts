@@ -17,9 +17,9 @@ for (const [text, expected] of [
 /** From left to right, as in CommonMark: an escaped character, the entity of `|`, or a code span without a `|`. */
 const HARMLESS = /\\[!-~]|&#124;|(`+)(?!`)[^|]*?(?<!`)\1(?!`)/g
 
-test('no text can leave its cell, add markup or mention a person', () => {
+test('no text can leave its cell, add markup or mention a person', async () => {
   const unit = fc.constantFrom('`', '\\', '|', '@', '#', '<b>', '[x](y)', ' ', '\n', 'a', '\ufe0f')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit }), text =>
       assert.doesNotMatch(toMarkdown(text).replace(HARMLESS, ''), /[`\\|@#<[\n]/),
     ),

@@ -37,9 +37,9 @@ for (const [texts, width, fitted] of FITS) {
   })
 }
 
-test('a fitted row has the given width, whatever its text is', () => {
+test('a fitted row has the given width, whatever its text is', async () => {
   const texts = fc.array(fc.string({ unit: 'grapheme' }), { maxLength: 4 })
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.integer({ min: 0, max: 40 }), fc.boolean(), (parts, width, isAscii) => {
       const { fit, measure } = createTypesetter(isAscii ? 'ascii' : 'unicode')
       const row = fit(

@@ -32,9 +32,9 @@ test('the last row of a limited text is cut only if words are missing', () => {
   assert.deepEqual(byWords('one two three', 7, { maxRows: 2 }), ['one two', 'three'])
 })
 
-test('wrapping between words loses no word, and no row is too wide', () => {
+test('wrapping between words loses no word, and no row is too wide', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '漢', 'é'), maxLength: 60 })
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.integer({ min: 2, max: 20 }), (line, width) => {
       const rows = byWords(line, width)
       assert.ok(rows.every(row => measure(row) <= width && row === row.trim()))
@@ -64,9 +64,9 @@ test('a wrapped part keeps its look on each row', () => {
   assert.deepEqual(rows, [[span('ab'), span('c', DANGER)], [span('def', DANGER)]])
 })
 
-test('no text is lost, and no row is too wide', () => {
+test('no text is lost, and no row is too wide', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', ' ', '漢', '🚀', 'é', '\u001b', '\u202e'), maxLength: 60 })
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.integer({ min: 8, max: 20 }), (line, width) => {
       const rows = anywhere(line, width)
       assert.ok(rows.every(row => measure(row) <= width))

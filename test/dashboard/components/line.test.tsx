@@ -20,14 +20,14 @@ for (const isTableRow of [false, true]) {
     assert.deepEqual(renderLines(line), ['a␛]0;x␇␊b\\u202e'])
   })
 
-  test(`${kind} has one row, its width at most, and no escape sequence of its text`, () => {
+  test(`${kind} has one row, its width at most, and no escape sequence of its text`, async () => {
     const check = (texts: string[]) => {
       const [line = '', ...more] = renderLines(<Line isTableRow={isTableRow}>{texts.map(text => span(text))}</Line>)
       assert.deepEqual(more, [])
       assert.doesNotMatch(line, /\p{Cc}/u)
       assert.ok(stringWidth(line) <= 70)
     }
-    fc.assert(fc.property(fc.array(hostileText, { maxLength: 3 }), check), seeded(40))
+    await fc.assert(fc.property(fc.array(hostileText, { maxLength: 3 }), check), seeded(40))
   })
 
   test(`${kind} is cut with a sign that the terminal has`, () => {

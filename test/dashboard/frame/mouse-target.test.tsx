@@ -48,8 +48,8 @@ const sizes = fc.record({ columns: fc.integer({ min: 60, max: 210 }), rows: fc.i
 
 const nameOf = (id: string): string => id.replace(/^(node|service)-/, '')
 
-test('a click on a row targets the object that is drawn there, on any screen at any size', () => {
-  fc.assert(
+test('a click on a row targets the object that is drawn there, on any screen at any size', async () => {
+  await fc.assert(
     fc.property(keySequences, sizes, (keys, size) => {
       const app = appWith(reading)
         .happen({ kind: 'resized', ...size })

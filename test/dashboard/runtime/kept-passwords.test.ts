@@ -72,7 +72,7 @@ function assertNoPassword(text: string, secret: string, where: string): void {
   }
 }
 
-test('a password in a message is masked in every notation', () => {
+test('a password in a message is masked in every notation', async () => {
   const sentence = fc.constantFrom(
     (text: string) => text,
     (text: string) => `failed: ${text}: exit status 1`,
@@ -80,7 +80,7 @@ test('a password in a message is masked in every notation', () => {
     (text: string) => `(${text}), tried 3 times`,
     (text: string) => `first line\n${text}\nlast line`,
   )
-  fc.assert(
+  await fc.assert(
     fc.property(password, firstNotation, sentence, (secret, index, embed) => {
       const message = embed(createPasswordWriter(secret, index)())
       for (const mask of [maskTextStrictly, maskMessage]) assertNoPassword(mask(message), secret, message)
@@ -89,8 +89,8 @@ test('a password in a message is masked in every notation', () => {
   )
 })
 
-test('a password in any text field of an engine response is not recorded', () => {
-  fc.assert(
+test('a password in any text field of an engine response is not recorded', async () => {
+  await fc.assert(
     fc.property(password, firstNotation, (secret, index) => {
       const write = createPasswordWriter(secret, index)
       const filled = Object.fromEntries(
@@ -195,7 +195,7 @@ async function recordPasswords(context: TestContext, secret: string, from: numbe
 }
 
 test('recordings, exported copies and reports contain no passwords', async context => {
-  for (const [secret, from] of fc.sample(fc.tuple(password, firstNotation), seededCount(6))) {
+  for (const [secret, from] of await fc.sample(fc.tuple(password, firstNotation), seededCount(6))) {
     const { file, folder, app } = await recordPasswords(context, secret, from)
     assertNoPassword(readFileSync(file, 'utf8'), secret, 'the recording')
     assertNoPassword(app.journal().map(maskTextStrictly).join('\n'), secret, 'the journal')
@@ -211,8 +211,8 @@ test('recordings, exported copies and reports contain no passwords', async conte
   }
 })
 
-test('maintenance files and crash messages contain no passwords', () => {
-  fc.assert(
+test('maintenance files and crash messages contain no passwords', async () => {
+  await fc.assert(
     fc.property(password, firstNotation, (secret, from) => {
       const write = createPasswordWriter(secret, from)
       const node = {
@@ -243,7 +243,7 @@ test('maintenance files and crash messages contain no passwords', () => {
 })
 
 test('casts contain no passwords on any screen', async context => {
-  const [secret = ''] = fc.sample(password, seededCount(1))
+  const [secret = ''] = await fc.sample(password, seededCount(1))
   const write = createPasswordWriter(secret, 0)
   const folder = temporaryFolder(context)
   for (const [index, view] of everyPlace().entries()) {
@@ -286,9 +286,9 @@ function planWithPassword(variable: string, written: string, error: string, exit
   return { plan, words }
 }
 
-test('plans in all three formats, and the questions of :deploy and :plan, contain no passwords', () => {
+test('plans in all three formats, and the questions of :deploy and :plan, contain no passwords', async () => {
   const errors = Object.values(QUOTING_ERRORS)
-  const secrets = fc.sample(password, seededCount(2 * notations.length))
+  const secrets = await fc.sample(password, seededCount(2 * notations.length))
   for (const [index, secret] of secrets.entries()) {
     const commands = Object.values(NOTATIONS)
     const written = commands[index % commands.length](secret)
@@ -308,9 +308,9 @@ test('plans in all three formats, and the questions of :deploy and :plan, contai
   }
 })
 
-test('the output of a script contains no password that only its notation reveals', () => {
+test('the output of a script contains no password that only its notation reveals', async () => {
   const swarm = simulatedSwarm({ managers: 1, workers: 0 })
-  const secrets = fc.sample(password, seededCount(10 * notations.length))
+  const secrets = await fc.sample(password, seededCount(10 * notations.length))
   const output = secrets.map((secret, index) => `+ ${notations[index % notations.length](secret)}`).join('\n')
   const plan = planRequests(swarm, () => {}, { words: ['./deploy.sh'], output })
   for (const secret of secrets) assertNoPassword(plan.output, secret, 'the output')
@@ -318,8 +318,8 @@ test('the output of a script contains no password that only its notation reveals
 
 const FAILED_STATES = ['rejected', 'failed', 'pending']
 
-test('alerts contain no passwords', () => {
-  const secrets = fc.sample(password, seededCount(3 * notations.length))
+test('alerts contain no passwords', async () => {
+  const secrets = await fc.sample(password, seededCount(3 * notations.length))
   for (const [index, secret] of secrets.entries()) {
     const error = notations[index % notations.length](secret)
     const state = FAILED_STATES[Math.floor(index / notations.length)]
@@ -347,8 +347,8 @@ const readingWithMessage = (message: string, state: string): Partial<ApiReading>
   ),
 })
 
-test('status contains no passwords, as text or as JSON', context => {
-  const secrets = fc.sample(password, seededCount(FAILED_STATES.length * notations.length))
+test('status contains no passwords, as text or as JSON', async context => {
+  const secrets = await fc.sample(password, seededCount(FAILED_STATES.length * notations.length))
   for (const [index, secret] of secrets.entries()) {
     const message = notations[index % notations.length](secret)
     const { state } = appWith(readingWithMessage(message, FAILED_STATES[Math.floor(index / notations.length)]))
@@ -362,8 +362,8 @@ test('status contains no passwords, as text or as JSON', context => {
   }
 })
 
-test('no screen shows a password in the message of a task, an update or a node', () => {
-  const secrets = fc.sample(password, seededCount(FAILED_STATES.length))
+test('no screen shows a password in the message of a task, an update or a node', async () => {
+  const secrets = await fc.sample(password, seededCount(FAILED_STATES.length))
   for (const [index, secret] of secrets.entries()) {
     const write = createPasswordWriter(secret, index)
     for (const { screen, focus } of everyPlace()) {
@@ -375,8 +375,8 @@ test('no screen shows a password in the message of a task, an update or a node',
   }
 })
 
-test('an inspected object shows a password in a message only when it is revealed', () => {
-  for (const [index, secret] of fc.sample(password, seededCount(notations.length)).entries()) {
+test('an inspected object shows a password in a message only when it is revealed', async () => {
+  for (const [index, secret] of (await fc.sample(password, seededCount(notations.length))).entries()) {
     const { nodes, services, tasks } = readingWithMessage(notations[index](secret), 'failed')
     const objects = { node: nodes[1], service: services[0], task: tasks[0] }
     for (const kind of ['node', 'service', 'task'] as const) {
@@ -387,8 +387,8 @@ test('an inspected object shows a password in a message only when it is revealed
   }
 })
 
-test('the errors of an engine contain no passwords, also where they are cut', () => {
-  for (const [index, secret] of fc.sample(password, seededCount(notations.length)).entries()) {
+test('the errors of an engine contain no passwords, also where they are cut', async () => {
+  for (const [index, secret] of (await fc.sample(password, seededCount(notations.length))).entries()) {
     const message = notations[index](secret)
     const cutInPassword = `${'.'.repeat(290 - message.indexOf(secret.slice(0, 6)))} ${message}`
     const problems = [
@@ -405,7 +405,7 @@ test('the errors of an engine contain no passwords, also where they are cut', ()
 test('casts contain no password that is typed as the argument of a program, at any key', async () => {
   const starts = [':exec db -- ', ':sh db ', ':exce db ', ':plan ', ':plan docker service update ', ':create redis ']
   const commands = [...Object.values(NOTATIONS), (secret: string) => `login ${secret}`]
-  const secrets = fc.sample(password, seededCount(commands.length))
+  const secrets = await fc.sample(password, seededCount(commands.length))
   for (const [index, secret] of secrets.entries()) {
     const typed = `run ${commands[index](secret)}`
     const end = typed.indexOf(secret.slice(0, 6)) + 6

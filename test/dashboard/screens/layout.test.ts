@@ -59,9 +59,9 @@ test('a terminal needs at least 60 columns and 16 rows', () => {
 
 const sizes = { columns: fc.integer({ min: 60, max: 220 }), rows: fc.integer({ min: 16, max: 60 }) }
 
-test('the panels of the overview fill the body, and each has room for a row', () => {
+test('the panels of the overview fill the body, and each has room for a row', async () => {
   const readings = [troubledReading, ...Object.values(REPORTED_SWARMS).map(({ reading }) => reading)]
-  fc.assert(
+  await fc.assert(
     fc.property(
       sizes.columns,
       sizes.rows,
@@ -80,9 +80,9 @@ test('the panels of the overview fill the body, and each has room for a row', ()
   )
 })
 
-test('the panels of every screen fill the body, and one of them has the focus', () => {
+test('the panels of every screen fill the body, and one of them has the focus', async () => {
   const places = everyPlace()
-  fc.assert(
+  await fc.assert(
     fc.property(sizes.columns, sizes.rows, fc.constantFrom(...places), (columns, rows, place) => {
       const { body, top, bands } = bandsOf(columns, rows, place)
       assert.equal(top + heightOf(bands), body.height)

@@ -72,12 +72,12 @@ describe('the display clock', () => {
     assert.deepEqual(fromDisplayTime(apart, 5000), [500])
   })
 
-  test('converts any time back and forth without a change', () => {
+  test('converts any time back and forth without a change', async () => {
     const steps = fc.array(
       fc.record({ ms: fc.integer({ min: 1, max: 5000 }), shownMs: fc.integer({ min: 1, max: 50_000 }) }),
       { minLength: 1 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(steps, fc.integer({ min: -10_000, max: 100_000 }), (pieces, shown) => {
         const clock: ClockPoint[] = []
         for (const { ms, shownMs } of pieces) {

@@ -145,10 +145,10 @@ const historyAfter = (clusters: readonly Cluster[], limits: TaskHistoryLimits) =
     { history: NO_TASK_HISTORY, before: null as Cluster | null },
   ).history
 
-test('the task history is limited, has the right count, and has no duplicates or listed tasks, for any readings', () => {
+test('the task history is limited, has the right count, and has no duplicates or listed tasks, for any readings', async () => {
   const task = fc.record({ number: fc.nat(12), slot: fc.integer({ min: 1, max: 3 }), state: fc.nat(2) })
   const reading = fc.uniqueArray(task, { selector: ({ number }) => number, maxLength: 10 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(reading, { minLength: 1, maxLength: 20 }), readings => {
       const clusters = readings.map(tasks =>
         clusterOf(

@@ -90,7 +90,7 @@ describe('the terminal shows the next frame', () => {
 
   test('after any other frame', async () => {
     await fc.assert(
-      fc.asyncProperty(lines, lines, async (previous, next) => assertShown(previous, next)),
+      fc.property(lines, lines, async (previous, next) => assertShown(previous, next)),
       seeded(40),
     )
   })
@@ -105,7 +105,7 @@ describe('the terminal shows the next frame', () => {
       isUp: fc.boolean(),
     })
     await fc.assert(
-      fc.asyncProperty(scrolled, async ({ previous, others, above, below, by, isUp }) => {
+      fc.property(scrolled, async ({ previous, others, above, below, by, isUp }) => {
         const end = ROWS - below
         const added = others.slice(0, by)
         const moved = isUp

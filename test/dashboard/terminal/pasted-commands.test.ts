@@ -264,7 +264,7 @@ function hasStarted(started: readonly Started[], programs: readonly Program[]): 
 const isWord = (word: string, expected: string | ReadonlySet<string>): boolean =>
   typeof expected === 'string' ? word === inArgument(expected) : [...expected].map(inArgument).includes(word)
 
-test('a pasted command starts only its own program, whatever names it contains', () => {
+test('a pasted command starts only its own program, whatever names it contains', async () => {
   const property = fc.property(NAMES, names => {
     const commands = buildCommands(names)
     const pasted = commands.flatMap(({ command, programs }) => formsOf(command).map(form => ({ form, programs })))
@@ -278,10 +278,10 @@ test('a pasted command starts only its own program, whatever names it contains',
       [],
     )
   })
-  fc.assert(property, seeded(8))
+  await fc.assert(property, seeded(8))
 })
 
-test('a command from a recording does the same, or nothing if one of its values is masked', () => {
+test('a command from a recording does the same, or nothing if one of its values is masked', async () => {
   const property = fc.property(NAMES, names => {
     const cluster = clusterOf(readingOf(names))
     const operations = Object.values(operationsOn(names))
@@ -296,10 +296,10 @@ test('a command from a recording does the same, or nothing if one of its values 
     })
     assert.deepEqual(wrong.slice(0, 1), [])
   })
-  fc.assert(property, seeded(8))
+  await fc.assert(property, seeded(8))
 })
 
-test('a command from the doctor starts one program, whatever names it contains', () => {
+test('a command from the doctor starts one program, whatever names it contains', async () => {
   const property = fc.property(text, text, (host, service) => {
     const named: Readonly<Record<string, string>> = { w1: host, m3: `${host}3`, web: service, api: `${service}2` }
     const reading = JSON.parse(JSON.stringify(troubledReading), (_, value) => named[value] ?? value)
@@ -316,10 +316,10 @@ test('a command from the doctor starts one program, whatever names it contains',
       assert.deepEqual([first[0], others, strange], ['docker', [], []], shown[index])
     }
   })
-  fc.assert(property, seeded(12))
+  await fc.assert(property, seeded(12))
 })
 
-test('the text that is copied from a row is one line, whatever names it contains', () => {
+test('the text that is copied from a row is one line, whatever names it contains', async () => {
   const places = everyPlace().filter(({ screen }) => screen.kind !== 'inspect' && screen.kind !== 'logs')
   const property = fc.property(text, fc.constantFrom(...places), (name, view) => {
     const { effects } = copySelected(stateWithText(name, { columns: 120, rows: 36, view }))
@@ -329,7 +329,7 @@ test('the text that is copied from a row is one line, whatever names it contains
       [],
     )
   })
-  fc.assert(property, seeded(150))
+  await fc.assert(property, seeded(150))
 })
 
 test('a command with a masked value starts nothing, and shows where to insert the value', () => {

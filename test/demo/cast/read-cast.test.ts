@@ -37,7 +37,7 @@ async function read(chunks: readonly Buffer[]) {
 
 test('a damaged cast is read or refused with a sentence, wherever its chunks end', async () => {
   for (const cast of CASTS) assert.equal((await read([Buffer.from(cast)])).events.length, EVENTS.length)
-  const property = fc.asyncProperty(damagedBytes(CASTS), anyCuts, async (bytes, cuts) => {
+  const property = fc.property(damagedBytes(CASTS), anyCuts, async (bytes, cuts) => {
     const outcome = await read([bytes])
     if (typeof outcome === 'string') assertClearSentence(outcome)
     else assertPlainData(outcome)

@@ -63,7 +63,7 @@ describe('the frames of a GIF', () => {
         { columns: 9, rows: 3 },
       )
     await fc.assert(
-      fc.asyncProperty(outputs, async all => (await assertFramesShowCast(toCast(all))) > 0),
+      fc.property(outputs, async all => (await assertFramesShowCast(toCast(all))) > 0),
       seeded(40),
     )
   })

@@ -15,10 +15,10 @@ function assertDecoded(pixels, colourCount) {
 }
 
 for (const colourCount of [1, 3, 4, 16, 127, 128, 255]) {
-  test(`another decoder reads pixels of ${colourCount} colours, wherever their codes end`, t => {
+  test(`another decoder reads pixels of ${colourCount} colours, wherever their codes end`, async t => {
     // The decoder only logs a stream that is too long or too short.
     const log = t.mock.method(console, 'log', () => {})
-    const pixels = fc.sample(fc.noBias(fc.integer({ min: 1, max: colourCount })), seededCount(40_000))
+    const pixels = await fc.sample(fc.noBias(fc.integer({ min: 1, max: colourCount })), seededCount(40_000))
     for (let length = 1; length < 300; length += 1) assertDecoded(pixels.slice(0, length), colourCount)
     assertDecoded(pixels, colourCount)
     assert.equal(log.mock.callCount(), 0)

@@ -56,7 +56,7 @@ test('the paper layer comes before the ink layer', async () => {
 
 test('no text can leave its SVG element', async () => {
   const element = /^<(?:path[^<>]*\/|text[^<>]*>[^<>\p{Cc}\p{Cs}]*<\/text)>$/u
-  const property = fc.asyncProperty(hostileText, async text => {
+  const property = fc.property(hostileText, async text => {
     for (const markup of await draw(`"<&'>${text}</text>`)) assert.match(markup, element)
   })
   await fc.assert(property, seeded())

@@ -336,7 +336,7 @@ describe('the parser accepts or reports', () => {
     for (let length = 0; length <= whole.length; length += 1) assertParsedOrReported(whole.slice(0, length))
   })
 
-  test('parts of commands in any order', () => {
+  test('parts of commands in any order', async () => {
     const pieces = [
       'Set',
       'Type',
@@ -367,7 +367,7 @@ describe('the parser accepts or reports', () => {
       '\0',
       '\r',
     ]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 30 }), words =>
         assertParsedOrReported(words.join('')),
       ),
@@ -375,7 +375,7 @@ describe('the parser accepts or reports', () => {
     )
   })
 
-  test('a damaged tape', () => {
+  test('a damaged tape', async () => {
     const samples = [
       'Output demo.gif\nSet Seed 7\nSet Speed 2.5\nSet Scenario lost-leader\nSet Width 1200\nSet Height 600\nSet FontSize 14',
       'Set TypingSpeed 20ms\nSet WaitTimeout 1m\nSet Framerate 30\nSet PlaybackSpeed 2\nSet Padding 10\nSet LoopOffset 20%',
@@ -383,11 +383,11 @@ describe('the parser accepts or reports', () => {
       'Hide\nType@5ms "a" \'b\'\nShow\nSleep 1.5s\nWait+Screen@3s /a\\/[b]/\nCtrl+Alt+X 3\nDown@1s 2\nScreenshot a.png',
     ]
     for (const sample of samples) tapeOf(sample)
-    fc.assert(fc.property(damagedText(samples), assertParsedOrReported), seeded(300))
+    await fc.assert(fc.property(damagedText(samples), assertParsedOrReported), seeded(300))
   })
 
-  test('any characters', () => {
-    fc.assert(fc.property(fc.string({ unit: anyCharacter }), assertParsedOrReported), seeded())
+  test('any characters', async () => {
+    await fc.assert(fc.property(fc.string({ unit: anyCharacter }), assertParsedOrReported), seeded())
   })
 })
 

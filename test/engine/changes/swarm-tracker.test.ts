@@ -192,7 +192,7 @@ const listFacts = ({ nodes, services, tasks }: ApiReading) =>
     ...tasks.map(({ ID, NodeID, Status, DesiredState }) => `${ID} ${NodeID} ${Status?.State} ${DesiredState}`),
   ])
 
-test('without any full reading, no difference from the engine lasts for two readings', () => {
+test('without any full reading, no difference from the engine lasts for two readings', async () => {
   const options = fc.record({
     seed: fc.nat(1000),
     intervalMs: fc.constantFrom(500, 1000, 1000, 5000),
@@ -200,7 +200,7 @@ test('without any full reading, no difference from the engine lasts for two read
     hasEvents: fc.constantFrom(true, true, false),
     paused: fc.constantFrom([], ['node4'], ['node1', 'node2', 'node3', 'node4']),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(
       options,
       fc.tuple(specs, specs, specs),

@@ -127,7 +127,7 @@ for (const host of [
   test(`${host} is refused in a context`, () => assert.equal(parseContextHost(host, null).ok, false))
 }
 
-test('a damaged host is a usable address, or is refused with a sentence', () => {
+test('a damaged host is a usable address, or is refused with a sentence', async () => {
   const samples = [
     'unix:///run/user/1000/docker.sock',
     'tcp://m1.example.com:2376/docker',
@@ -141,7 +141,7 @@ test('a damaged host is a usable address, or is refused with a sentence', () => 
     assert.ok(host.length > 0)
     assert.ok(port === null || (port >= 1 && port <= 65_535), `port ${port}`)
   })
-  fc.assert(property, seeded(300))
+  await fc.assert(property, seeded(300))
 })
 
 test('port 0 is refused for ssh', () => {

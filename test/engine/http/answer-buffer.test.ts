@@ -4,9 +4,9 @@ import * as fc from 'fast-check'
 import { AnswerBuffer } from '../../../source/engine/http/answer-buffer.ts'
 import { seeded } from '../../helpers/properties.ts'
 
-test('the answer consists of its chunks, and is the last answer itself if both are equal', () => {
+test('the answer consists of its chunks, and is the last answer itself if both are equal', async () => {
   const chunks = fc.array(fc.constantFrom('a', 'aa', 'b', 'aaaaaaab'), { maxLength: 4 })
-  fc.assert(
+  await fc.assert(
     fc.property(chunks, chunks, (lastChunks, nextChunks) => {
       const [lastText, text] = [lastChunks.join(''), nextChunks.join('')]
       const last = Buffer.from(lastText)

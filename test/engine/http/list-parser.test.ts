@@ -58,12 +58,12 @@ for (const text of INVALID) {
 
 test('an empty list is accepted', () => assert.deepEqual(parseAll(new ListParser(), '[]\n'), []))
 
-test('every list is parsed as it is in one piece, whatever was parsed before', () => {
+test('every list is parsed as it is in one piece, whatever was parsed before', async () => {
   const items = fc.uniqueArray(
     fc.record({ ID: fc.string({ unit: anyCharacter, maxLength: 3 }), Spec: fc.jsonValue({ maxDepth: 2 }) }),
     { selector: ({ ID }) => ID, maxLength: 8 },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(items, { maxLength: 5 }), readings => {
       const list = new ListParser<Item>()
       for (const reading of readings) assert.deepEqual(parseAll(list, answer(reading)), parseExactJson(answer(reading)))
@@ -72,10 +72,10 @@ test('every list is parsed as it is in one piece, whatever was parsed before', (
   )
 })
 
-test('a text that is changed or cut anywhere is never parsed as the last one', () => {
+test('a text that is changed or cut anywhere is never parsed as the last one', async () => {
   const whole = answer([a, { ID: 'b', Labels: { 'a"}]': '\\"', é: '数' } }, c])
   const place = fc.nat({ max: whole.trimEnd().length - 1 })
-  fc.assert(
+  await fc.assert(
     fc.property(place, fc.constantFrom(...'{}[],:"\\ x0'), (at, character) => {
       const list = new ListParser<Item>()
       parseAll(list, whole)
@@ -88,7 +88,7 @@ test('a text that is changed or cut anywhere is never parsed as the last one', (
   )
 })
 
-test('a damaged list is refused or parsed as JSON, and does not affect the next list', () => {
+test('a damaged list is refused or parsed as JSON, and does not affect the next list', async () => {
   const items = [a, { ID: 'b', Version: { Index: 12 }, Networks: [a, c], Labels: { 'a"}]': '\\"数' } }, c]
   const property = fc.property(damagedBytes([answer(items)]), fc.boolean(), (bytes, isPart) => {
     const list = new ListParser<Item>()
@@ -97,5 +97,5 @@ test('a damaged list is refused or parsed as JSON, and does not affect the next 
     if (found !== null) assert.deepEqual(found, parseExactJson(bytes.toString().trimEnd()))
     assert.deepEqual(parseAll(list, answer(items)), items)
   })
-  fc.assert(property, seeded(200))
+  await fc.assert(property, seeded(200))
 })

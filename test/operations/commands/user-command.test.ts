@@ -52,17 +52,17 @@ test(':plan splits its words without a shell, and the journal gets no arguments'
   }
 })
 
-test('a damaged deploy has a stack and files, or gets a sentence', () => {
+test('a damaged deploy has a stack and files, or gets a sentence', async () => {
   const samples = ['shop stack.yml ~/prod.yml --prune', `-c "my stack.yml" --resolve-image=never -c 'a b'\\ c.yml shop`]
   const property = fc.property(damagedText(samples), text => {
     const parsed = parseDeploy(text)
     if (typeof parsed === 'string') assertClearSentence(parsed, text)
     else assert.ok(parsed.files.length > 0 && wordsOf(parsed).every(word => word.length > 0))
   })
-  fc.assert(property, seeded(200))
+  await fc.assert(property, seeded(200))
 })
 
-test('a damaged command has a name for the journal, and its words are the same after quoting', () => {
+test('a damaged command has a name for the journal, and its words are the same after quoting', async () => {
   const samples = [
     'docker service scale shop_web=3',
     String.raw`/usr/bin/docker node update --label-add "a=b c" $'w\x31\t' 'w2'`,
@@ -77,5 +77,5 @@ test('a damaged command has a name for the journal, and its words are the same a
       words.map(word => word.replaceAll('\0', '␀')),
     )
   })
-  fc.assert(property, seeded())
+  await fc.assert(property, seeded())
 })

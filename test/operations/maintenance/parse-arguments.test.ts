@@ -54,12 +54,12 @@ for (const [line, message] of [
   test(`:maintenance ${line} is refused`, () => assert.match(parse(line), message))
 }
 
-test('a damaged line gives arguments or a sentence', () => {
+test('a damaged line gives arguments or a sentence', async () => {
   const property = fc.property(damagedText(LINES.map(([line]) => line)), line => {
     const result = parse(line)
     return typeof result === 'string' ? assertClearSentence(result, line) : assertPlainData(result)
   })
-  fc.assert(property, seeded(300))
+  await fc.assert(property, seeded(300))
 })
 
 test('the configuration replaces single defaults, and --timeout replaces the configuration', () => {

@@ -118,7 +118,7 @@ test('repeated options add up or replace each other, and a section that is begun
   })
 })
 
-test('damaged arguments give a spec, need the docker CLI, or get a sentence', () => {
+test('damaged arguments give a spec, need the docker CLI, or get a sentence', async () => {
   const samples = [
     '--name=shop_web --replicas 3 -p8080:80/udp -p published=443,target=443,mode=host nginx:1.27',
     '--limit-cpu 0.5 --reserve-memory 512M --update-delay 1m30s --restart-delay 90 --update-max-failure-ratio 0.2 redis',
@@ -132,5 +132,5 @@ test('damaged arguments give a spec, need the docker CLI, or get a sentence', ()
     assertPlainData(buildServiceSpec(parsed.operation))
     assert.equal(checkServiceArguments(parsed.operation).kind, 'valid', 'The rewritten values are not valid')
   })
-  fc.assert(property, seeded(300))
+  await fc.assert(property, seeded(300))
 })

@@ -31,8 +31,8 @@ const NODES = ['node1', 'node2', 'node3', 'node4', 'node5'] as const
 const seed = fc.integer({ min: 0, max: 1_000_000 })
 const away = fc.uniqueArray(fc.constantFrom(...NODES), { minLength: 1, maxLength: 3 })
 
-test('a planned rebalance makes no service less even, and does not change other services', () => {
-  fc.assert(
+test('a planned rebalance makes no service less even, and does not change other services', async () => {
+  await fc.assert(
     fc.property(seed, away, fc.array(randomService, { minLength: 1, maxLength: 5 }), (seed, away, services) => {
       const swarm = createUnevenSwarm(seed, away, services)
       const before = readCluster(swarm)

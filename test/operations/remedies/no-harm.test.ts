@@ -166,7 +166,7 @@ const LOST_TASKS = [
   'may-fail',
 ]
 
-test('the first advised change keeps the quorum, the steady tasks and the last working spec, or warns of the loss', () => {
+test('the first advised change keeps the quorum, the steady tasks and the last working spec, or warns of the loss', async () => {
   const seen = new Set<string>()
   const property = fc.property(story, input => {
     const swarm = breakSwarm(input)
@@ -192,7 +192,7 @@ test('the first advised change keeps the quorum, the steady tasks and the last w
       }
     }
   })
-  fc.assert(property, seeded(150))
+  await fc.assert(property, seeded(150))
   if (!HAS_USUAL_CASES) return
   for (const command of COMMANDS) assert.ok(seen.has(command), command)
 })

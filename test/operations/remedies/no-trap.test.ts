@@ -261,12 +261,12 @@ function judgeStories(t, stories, judge, minimums) {
   if (HAS_USUAL_CASES) assert.deepEqual(tooRare, [])
 }
 
-test('on swarms with a random past, advice names the true place of the data, and no step harms without saying so', t => {
+test('on swarms with a random past, advice names the true place of the data, and no step harms without saying so', async t => {
   const judge = (...input) =>
     [judgeData, judgeConfirmations, judgeRemedies, judgeFirstFixes, judgeRollbacks].flatMap(judgeOne =>
       judgeOne(...input),
     )
-  judgeStories(t, fc.sample(story, seeded(200)), judge, {
+  judgeStories(t, await fc.sample(story, seeded(200)), judge, {
     'confirmation of a first fix': 200,
     'sentence: bring-back': 40,
     'sentence: run-elsewhere': 100,
@@ -280,9 +280,9 @@ test('on swarms with a random past, advice names the true place of the data, and
   })
 })
 
-test('after a deploy, no step harms without saying so, and a rollback without a condition leads to a version that runs', t => {
+test('after a deploy, no step harms without saying so, and a rollback without a condition leads to a version that runs', async t => {
   const judge = (...input) => [judgeRemedies, judgeFirstFixes, judgeRollbacks].flatMap(judgeOne => judgeOne(...input))
-  judgeStories(t, fc.sample(storyOfDeploy, seeded(60)), judge, {
+  judgeStories(t, await fc.sample(storyOfDeploy, seeded(60)), judge, {
     'rollback without if': 10,
     'rollback with if': 10,
     'Return to': 4,
@@ -291,9 +291,9 @@ test('after a deploy, no step harms without saying so, and a rollback without a 
   })
 })
 
-test('a service that has just left its data is a problem, after a random past too', t => {
+test('a service that has just left its data is a problem, after a random past too', async t => {
   const judge = (...input) => [...judgeData(...input), ...judgeConfirmations(...input)]
-  judgeStories(t, fc.sample(storyOfMove, seeded(150)), judge, {
+  judgeStories(t, await fc.sample(storyOfMove, seeded(150)), judge, {
     'required constraint': 30,
     'required problem': 10,
     'evidence home': 50,

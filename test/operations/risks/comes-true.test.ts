@@ -13,8 +13,8 @@ import { seeded } from '../../helpers/properties.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { askWithPlan, CASES, judgeConfirmation, playConfirmation, playPast, readCluster } from './play-confirmation.ts'
 
-test('red notes come true, and lasting harms are named, whatever the past of the swarm', () => {
-  fc.assert(
+test('red notes come true, and lasting harms are named, whatever the past of the swarm', async () => {
+  await fc.assert(
     fc.property(CASES, given => void judgeConfirmation(playConfirmation(given))),
     { ...seeded(40), endOnFailure: true },
   )

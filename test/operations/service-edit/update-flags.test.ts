@@ -23,7 +23,7 @@ function update(text: string) {
   return 'error' in applied ? `${applied.flag} ${applied.error}` : applied.spec
 }
 
-test('damaged arguments change the spec, need the docker CLI, or get a sentence', () => {
+test('damaged arguments change the spec, need the docker CLI, or get a sentence', async () => {
   const samples = [
     '--image nginx:1.28 --replicas=3 --publish-rm 80 --publish-add published=443,target=443,mode=host',
     '--limit-cpu 0.5 --reserve-memory 512M --update-delay 1m30s --update-order start-first',
@@ -36,5 +36,5 @@ test('damaged arguments change the spec, need the docker CLI, or get a sentence'
     if (typeof outcome === 'string') assertClearSentence(outcome, text)
     else assertPlainData(outcome)
   })
-  fc.assert(property, seeded(300))
+  await fc.assert(property, seeded(300))
 })

@@ -31,10 +31,10 @@ const deploy = fc.record({
   services: fc.array(service, { minLength: 2, maxLength: 4 }),
 })
 
-test('a task with one planned node gets that node, whatever the pace of the deploy and of its pulls', () => {
+test('a task with one planned node gets that node, whatever the pace of the deploy and of its pulls', async () => {
   let certain = 0
   const wrong = []
-  for (const [run, { loads, services }] of fc.sample(deploy, seeded(25)).entries()) {
+  for (const [run, { loads, services }] of (await fc.sample(deploy, seeded(25))).entries()) {
     const images = Object.fromEntries(
       services.map(({ pullMs }, index) => [`s${index}:2`, { pullMs: [pullMs, pullMs] }]),
     )

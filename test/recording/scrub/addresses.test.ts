@@ -42,8 +42,8 @@ const near = fc.tuple(
 )
 const address = near.map(octets => octets.join('.'))
 
-test('replaced addresses are in the same networks as before, and different addresses stay different', () => {
-  fc.assert(
+test('replaced addresses are in the same networks as before, and different addresses stay different', async () => {
+  await fc.assert(
     fc.property(
       fc.array(address, { minLength: 1, maxLength: 40 }),
       fc.array(fc.tuple(near, fc.integer({ min: 16, max: 24 })), { maxLength: 8 }),
@@ -97,8 +97,8 @@ test('all 256 addresses of a network stay different and valid', () => {
   assert.ok([...replaced].every(isIPv4))
 })
 
-test('IPv6 addresses become addresses for documentation', () => {
-  fc.assert(
+test('IPv6 addresses become addresses for documentation', async () => {
+  await fc.assert(
     fc.property(fc.ipV6(), text => {
       const replaced = createAddressReplacer()(text)
       assert.ok(

@@ -372,8 +372,8 @@ function createRandom(seed: number): () => number {
   }
 }
 
-test('a scrubbed copy contains no private word of the recording', () => {
-  fc.assert(
+test('a scrubbed copy contains no private word of the recording', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 2 ** 30 }), seed => {
       const random = createRandom(seed)
       const words: string[] = []

@@ -44,8 +44,8 @@ const change = fc.oneof(
 )
 const patch = fc.record({ set: fc.dictionary(part, change, { maxKeys: 3 }) })
 
-test('the copy of any valid recording is a valid recording', () => {
-  fc.assert(
+test('the copy of any valid recording is a valid recording', async () => {
+  await fc.assert(
     fc.property(state, fc.array(patch, { maxLength: 5 }), (first, patches) => {
       const lines = [
         header(EPOCH_MS),

@@ -161,8 +161,8 @@ function build(plan: World): SimulatedSwarm {
   return swarm
 }
 
-test('a scrubbed swarm differs from the original only in its names', () => {
-  fc.assert(
+test('a scrubbed swarm differs from the original only in its names', async () => {
+  await fc.assert(
     fc.property(world, plan => {
       const state = recordedSwarm(build(plan))
       assert.deepEqual(describeShape(readingIn(scrubbed(state))), describeShape(readingIn(state)))

@@ -62,8 +62,8 @@ const INVALID_VALUES = fc.oneof(
   fc.jsonValue({ maxDepth: 3 }).map(value => value as unknown),
 )
 
-test('no request body causes an exception, and a refused body changes nothing', () => {
-  fc.assert(
+test('no request body causes an exception, and a refused body changes nothing', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(...Object.keys(VALID_BODIES)),
       fc.array(fc.tuple(fc.nat(), INVALID_VALUES), { maxLength: 4 }),

@@ -344,7 +344,7 @@ test('the first ten problems are listed, then the number of further problems', (
   assert.equal(problems[10], 'shop.yaml: and 4 more')
 })
 
-test('a file with random changes is read or refused, and never throws', () => {
+test('a file with random changes is read or refused, and never throws', async () => {
   const lines = readScenarioText('quiet-day').split('\n')
   const words = [
     '',
@@ -365,7 +365,7 @@ test('a file with random changes is read or refused, and never throws', () => {
     length: fc.nat(3),
     by: fc.array(fc.constantFrom(...words, ...lines), { maxLength: 2 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { minLength: 1, maxLength: 4 }), edits => {
       const changed = [...lines]
       for (const { at, length, by } of edits) changed.splice(at, length, ...by)

@@ -95,7 +95,7 @@ test('no request makes the simulator fail, and refused requests change nothing',
     )
   }
   await fc.assert(
-    fc.asyncProperty(REQUEST, async ({ method, path, query, body }) => {
+    fc.property(REQUEST, async ({ method, path, query, body }) => {
       const before = stored()
       const answer = await callSocket(pathOf('node1'), method, `${path}?${query}`, body)
       assert.doesNotMatch(answer.body, /the simulator failed/)

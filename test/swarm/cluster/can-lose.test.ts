@@ -83,7 +83,7 @@ const story = fc.record({
   order: fc.shuffledSubarray(MACHINES, { minLength: MACHINES.length }),
 })
 
-test('a leader remains after the loss of as many managers as the screen allows, and none after one more', () => {
+test('a leader remains after the loss of as many managers as the screen allows, and none after one more', async () => {
   const seen = new Set<string>()
   const property = fc.property(story, ({ seed, managers, changes, order }) => {
     const swarm = members({ seed, managers, workers: 6 - managers, strangers: 1 })
@@ -105,7 +105,7 @@ test('a leader remains after the loss of as many managers as the screen allows, 
     swarm.wait(SETTLING_SECONDS)
     assert.deepEqual(listServingManagers(swarm), [])
   })
-  fc.assert(property, seeded())
+  await fc.assert(property, seeded())
   if (!HAS_USUAL_CASES) return
   for (const kind of ['0', '1', '2', '0 with an old entry', '1 with an old entry']) assert.ok(seen.has(kind), kind)
 })

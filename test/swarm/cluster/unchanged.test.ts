@@ -60,7 +60,7 @@ for (const [change, overrides, rebuilt] of CASES) {
   })
 }
 
-test('the earlier cluster does not affect the result', () => {
+test('the earlier cluster does not affect the result', async () => {
   const states = ['running', 'failed', 'shutdown', 'pending'] as const
   const tasks = ['api', 'db', 'gone'].flatMap(service =>
     [1, 2].flatMap(slot =>
@@ -112,7 +112,7 @@ test('the earlier cluster does not affect the result', () => {
     },
     { requiredKeys: [] },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 2, maxLength: 8, size: 'max' }), changes => {
       let previous: Cluster | null = null
       let reading = apiReading({ nodes: NODES, services: SERVICES, tasks: TASKS })

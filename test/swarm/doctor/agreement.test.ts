@@ -258,9 +258,9 @@ const BLOCKED_UPDATE = [
   ],
 ]
 
-test('the screen, the doctor, status, watch and reports agree in random histories', context => {
+test('the screen, the doctor, status, watch and reports agree in random histories', async context => {
   const met = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(swarms, histories, (settings, history) => checkHistory(context, settings, history, met)),
     {
       ...seeded(sweepRuns(24)),
@@ -298,8 +298,8 @@ const updates = fc.record({
   image: fc.constantFrom('good:2', 'slow:1'),
 })
 
-test('a rolling update of a healthy swarm raises no alarm', context => {
-  fc.assert(
+test('a rolling update of a healthy swarm raises no alarm', async context => {
+  await fc.assert(
     fc.property(swarms, updates, (settings, { replicas, graceS, image, ...update }) => {
       const spec = serviceSpec('web', { image: 'stubborn:1', replicas, ports: [80], update })
       const seen = startSwarm(context, settings, [withContainer(spec, { StopGracePeriod: graceS * 1e9 })])

@@ -79,7 +79,7 @@ test('the slots and the summaries show what really ran, for a dashboard that wat
   const summaries = { outages: 0, silences: 0 }
   let historyCount = 0
   await fc.assert(
-    fc.asyncProperty(histories, async history => {
+    fc.property(histories, async history => {
       // Caches hold their weak references until the event loop turns.
       await setImmediate()
       const played = play(history)
@@ -120,7 +120,7 @@ const TWO_ELECTIONS = {
 
 test('the slots have every task that was listed for two intervals, with a low history limit and no restart delay', async () => {
   await fc.assert(
-    fc.asyncProperty(histories, briefTraces, async (history, traces) => {
+    fc.property(histories, briefTraces, async (history, traces) => {
       await setImmediate()
       const crash = { change: { kind: 'crash', service: 'web' }, pauseS: 10 } as const
       const played = play({ ...history, steps: [crash, ...history.steps] }, traces)
@@ -138,7 +138,7 @@ test('the slots have every task that was listed for two intervals, with a low hi
 
 test('healthy rolling updates raise no alert, also if the watcher sleeps', async () => {
   await fc.assert(
-    fc.asyncProperty(healthyUpdates, async history => {
+    fc.property(healthyUpdates, async history => {
       await setImmediate()
       const played = play(history)
       assert.deepEqual([...played.watched.flatMap(({ alerts }) => alerts), ...(await compareSummaries(played, {}))], [])
@@ -149,7 +149,7 @@ test('healthy rolling updates raise no alert, also if the watcher sleeps', async
 
 test('new services, slow starts, scales, drains and exits with 0 raise an alert only for a service without a task or a node', async () => {
   await fc.assert(
-    fc.asyncProperty(healthyHistories, async history => {
+    fc.property(healthyHistories, async history => {
       await setImmediate()
       assert.deepEqual(findFalseAlerts(play(history)), [])
     }),

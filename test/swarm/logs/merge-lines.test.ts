@@ -79,9 +79,9 @@ test('Drops and counts the oldest lines if there are more than the screen can sh
   assert.deepEqual([merger.takeSkippedCount(), merger.takeSkippedCount()], [25_000, 0])
 })
 
-test('Each line is returned once, and in order if no line is more than 300 ms late', () => {
+test('Each line is returned once, and in order if no line is more than 300 ms late', async () => {
   const arrival = fc.record({ at: fc.nat(5000), lateMs: fc.nat(299) })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(arrival), arrivals => {
       const merger = createOpenedMerger()
       const written = arrivals.map(({ at, lateMs }) => ({

@@ -192,9 +192,9 @@ test('masks known tokens anywhere in a text', () => {
   )
 })
 
-test('does not change IDs, digests and other base64 data', () => {
+test('does not change IDs, digests and other base64 data', async () => {
   const id = fc.stringMatching(/^[a-z0-9]{25}$/)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(id, fc.base64String({ minLength: 32, maxLength: 64 })), text =>
       assert.equal(maskTextStrictly(text), text),
     ),
@@ -238,8 +238,8 @@ const anyText = fc.oneof(
   fc.constantFrom('password', ': ', '=', '"', "'", '\\', ',', ' ', '@', '://', 'exec: ', '--token', 'Bearer ', MASK),
 )
 
-test('masking the result again changes nothing', () => {
-  fc.assert(
+test('masking the result again changes nothing', async () => {
+  await fc.assert(
     fc.property(fc.array(anyText, { maxLength: 6 }), parts => {
       const once = maskTextStrictly(parts.join(''))
       assert.equal(maskTextStrictly(once), once)
@@ -248,9 +248,9 @@ test('masking the result again changes nothing', () => {
   )
 })
 
-test('masks planted secrets in any context', () => {
+test('masks planted secrets in any context', async () => {
   const around = fc.constantFrom(...ORDINARY, '', 'failed: x', 'retry, then', '(1)', 'a; b')
-  fc.assert(
+  await fc.assert(
     fc.property(around, fc.constantFrom(...Object.values(PLANTS)), around, (before, plant, after) => {
       assert.ok(!maskTextStrictly(`${before}: ${plant}: ${after}`).includes('sPlant'), `${before}: ${plant}: ${after}`)
       assert.ok(

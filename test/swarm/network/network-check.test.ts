@@ -188,9 +188,9 @@ describe('tables', () => {
     assert.equal(count(withoutTask, table([1, 3])), 1)
   })
 
-  test('are read from any JSON object', () => {
+  test('are read from any JSON object', async () => {
     const read = text => assertPlainData(isJsonObject(parseJsonOrNull(text)) && readNetworkTable(JSON.parse(text)))
-    fc.assert(fc.property(damagedText([JSON.stringify(whole)]), read), seeded())
+    await fc.assert(fc.property(damagedText([JSON.stringify(whole)]), read), seeded())
   })
 })
 
@@ -254,12 +254,15 @@ describe('traffic', () => {
     assert.deepEqual([verdict, ...rows[0].cells], ['not-tested', 'self', 'not-tested', 'not-tested'])
   })
 
-  test('is reported in results that are read completely or not at all', () => {
+  test('is reported in results that are read completely or not at all', async () => {
     const read = text => {
       const line = parseProbeResult(text)
       assert.deepEqual(line && parseProbeResult(formatProbeResult(line)), line)
     }
-    fc.assert(fc.property(damagedText(['198.18.0.2 silent', '198.18.0.2 1350/1450 full-udp full-tcp']), read), seeded())
+    await fc.assert(
+      fc.property(damagedText(['198.18.0.2 silent', '198.18.0.2 1350/1450 full-udp full-tcp']), read),
+      seeded(),
+    )
   })
 })
 

@@ -157,8 +157,8 @@ test('a mode without numbers is a setting too', () => {
   ])
 })
 
-test('whatever a server sends, equal specs have no differences and nothing throws', () => {
-  fc.assert(
+test('whatever a server sends, equal specs have no differences and nothing throws', async () => {
+  await fc.assert(
     fc.property(fc.anything({ maxDepth: 14 }), fc.anything(), (one, other) => {
       assert.deepEqual(changesOf(one, one), [])
       diffSpecs(one, other)

@@ -172,8 +172,8 @@ const anyReading = (() => {
   return fc.record({ info: value, version: value, nodes: list, services: list, tasks: list })
 })()
 
-test('no answer makes the snapshot or the functions that use it throw', () => {
-  fc.assert(
+test('no answer makes the snapshot or the functions that use it throw', async () => {
+  await fc.assert(
     fc.property(anyReading, anyReading, (first, second) => {
       const [before, after] = [first, second].map(reading => buildCluster(readSnapshot(reading as ApiReading)))
       if (before === undefined || after === undefined) return

@@ -33,8 +33,8 @@ test('names and errors cannot control the terminal', () => {
   assert.doesNotMatch(text.replaceAll('\n', ''), /\p{Cc}/u)
 })
 
-test('any text from a swarm is printed without control characters', () => {
-  fc.assert(
+test('any text from a swarm is printed without control characters', async () => {
+  await fc.assert(
     fc.property(hostileText, text => {
       const printed = print(readingWithText(text)).replaceAll('\n', '')
       assert.doesNotMatch(printed, /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/u)

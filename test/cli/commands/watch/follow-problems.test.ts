@@ -87,9 +87,9 @@ test('a problem that returns again and again has to be gone for longer each time
   assert.deepEqual(changesIn(minutes(1, 1) + minutes(1, 1) + minutes(1, 3)).at(-1), '360 end degraded')
 })
 
-test('an object that changes its state at random for a day causes few messages, each end after its begin', () => {
+test('an object that changes its state at random for a day causes few messages, each end after its begin', async () => {
   const lengths = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 300, maxLength: 600 })
-  fc.assert(
+  await fc.assert(
     fc.property(lengths, fc.constantFrom(0, 30, 120), (periods, forSeconds) => {
       const changes = changesIn(
         periods.map((length, index) => times(length, 'd.C.'[index % 4] ?? '')).join(''),

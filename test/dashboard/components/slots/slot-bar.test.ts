@@ -220,7 +220,7 @@ test('the captions name the node of each task where it fits, and point to the se
   assert.equal(draw([task('a')], { nodeName: () => '节点一号' }).captions(null), '')
 })
 
-test('a bar has its full width and shows recent failures, whatever its tasks are', () => {
+test('a bar has its full width and shows recent failures, whatever its tasks are', async () => {
   const taskFields = fc.record({
     state: fc.constantFrom(...TASK_STATES),
     desired: fc.constantFrom('ready', 'running', 'shutdown', 'remove', 'complete'),
@@ -229,7 +229,7 @@ test('a bar has its full width and shows recent failures, whatever its tasks are
     createdAgoMs: fc.integer({ min: -HOUR_MS, max: 2 * HOUR_MS }),
     stateAgoMs: fc.integer({ min: -HOUR_MS, max: 2 * HOUR_MS }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(taskFields, { maxLength: 12 }), cases => {
       const { row, bar } = draw(cases.map((fields, index) => task(`t${index}`, fields)))
       assert.equal(textWidth(bar), 30)

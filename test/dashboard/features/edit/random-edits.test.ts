@@ -104,7 +104,7 @@ function applyEdit(text: string, steps, Target: string): string {
 
 test('the details of the question have each setting whose effective value changes, and no other', async () => {
   const listed = new Set()
-  const property = fc.asyncProperty(fc.array(edit, { minLength: 5, maxLength: 5 }), async edits => {
+  const property = fc.property(fc.array(edit, { minLength: 5, maxLength: 5 }), async edits => {
     const { app, swarm, session, saves, run, press, screen, interfere } = startEditSession()
     const Target = swarm.call('POST', '/networks/create', { Name: 'back', Driver: 'overlay' }).value.Id
     const read = () => readSettings(swarm.call('GET', '/services/api?insertDefaults=true').value.Spec)

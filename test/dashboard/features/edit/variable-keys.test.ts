@@ -167,7 +167,7 @@ test('v reveals the variables on the page of a service, until the user leaves it
 
 test('untouched values keep each byte, masked or revealed, in the form and in the file', async () => {
   const unit = fc.constantFrom(...' \t\r\n"\'\\#:=$•“é😀\u00a0\u200b\ufeff\u001ba-')
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(fc.string({ unit }), { size: 'medium' }),
     fc.boolean(),
     async (values, reveals) => {

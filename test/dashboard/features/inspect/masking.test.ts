@@ -91,8 +91,8 @@ const spec = fc.record({
 const secretsOf = (object: unknown): readonly string[] =>
   JSON.stringify(object).match(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g) ?? []
 
-test('masked values are in no line and no copy, neither in YAML nor in JSON', () => {
-  fc.assert(
+test('masked values are in no line and no copy, neither in YAML nor in JSON', async () => {
+  await fc.assert(
     fc.property(spec, spec, (TaskTemplate, Before) => {
       const object = { ID: 'abc', Spec: { Name: 'api', TaskTemplate }, PreviousSpec: { TaskTemplate: Before } }
       const secrets = secretsOf(object)

@@ -48,7 +48,7 @@ const MAINTENANCES = fc.record({
   newServiceAt: fc.constantFrom('node3 working', 'node3 returning', 'node4 checks', 'never'),
 })
 
-test('after the first rejection in a reading, no node is drained, rebooted or sent a command without the user', () => {
+test('after the first rejection in a reading, no node is drained, rebooted or sent a command without the user', async () => {
   const stepsAtRejection = new Set()
   const property = fc.property(MAINTENANCES, ({ line, isGraceful, broken, newServiceAt, ...options }) => {
     const world = createBreakableWorld(options)
@@ -80,7 +80,7 @@ test('after the first rejection in a reading, no node is drained, rebooted or se
     assert.deepEqual(listActions(), actionsAtRejection)
     assert.match(session.held || screenOf(session), /node\d:? has rejected tasks of web.*overlaps/s)
   })
-  fc.assert(property, seeded(30))
+  await fc.assert(property, seeded(30))
   const steps = ['moving', 'draining', 'returning', 'activating']
   if (HAS_USUAL_CASES)
     assert.deepEqual(

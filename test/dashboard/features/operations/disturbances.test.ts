@@ -53,7 +53,7 @@ const hasLittleRoom = ({ action, disturbance }) => action === 'drains' && ['lost
 
 test('dashboards do no harm, and report the truth, while others change the swarm', async t => {
   await fc.assert(
-    fc.asyncProperty(CASES, given => play(t, given)),
+    fc.property(CASES, given => play(t, given)),
     { ...seeded(20), endOnFailure: true },
   )
 })

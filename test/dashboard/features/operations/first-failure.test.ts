@@ -6,7 +6,7 @@ import { CASES, judgeSequence, playSequence } from './play-sequence.ts'
 
 test('the first failure stops a sequence, whatever the past of its services', async t => {
   await fc.assert(
-    fc.asyncProperty(CASES, async given => judgeSequence(await playSequence(t, given))),
+    fc.property(CASES, async given => judgeSequence(await playSequence(t, given))),
     { ...seeded(20), endOnFailure: true },
   )
 })

@@ -140,8 +140,8 @@ const value = fc.letrec(tie => ({
 })).any
 const object = fc.record({ Kind: value, Other: value, 'a/b~c#d$': value })
 
-test('the YAML and the JSON of any object parse to the same value', () => {
-  fc.assert(
+test('the YAML and the JSON of any object parse to the same value', async () => {
+  await fc.assert(
     fc.property(object, anyObject => {
       const revealed = { ...YAML, isRevealed: true }
       const expected = JSON.parse(
@@ -157,8 +157,8 @@ test('the YAML and the JSON of any object parse to the same value', () => {
   )
 })
 
-test('the text of any object has no control characters, and each line has a unique path', () => {
-  fc.assert(
+test('the text of any object has no control characters, and each line has a unique path', async () => {
+  await fc.assert(
     fc.property(object, anyObject => {
       for (const format of ['yaml', 'json'] as const) {
         assert.doesNotMatch(documentText(anyObject, { ...YAML, format }), /[^\P{Cc}\n\t]|[\u202a-\u202e\u2066-\u2069]/u)
