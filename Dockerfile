@@ -5,7 +5,7 @@ ARG BASE=node:26-alpine
 FROM $BASE AS build
 WORKDIR /build
 COPY package.json package-lock.json .npmrc ./
-# The script that builds needs the source, which is copied later.
+# Skips `prepare`, because the source is not copied yet.
 RUN npm ci --ignore-scripts
 COPY . .
 RUN node source/build/package-hooks.js build

@@ -50,7 +50,7 @@ function installDevelopmentPackages() {
   npm('ci', '--global=false', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund')
 }
 
-/** npm 11 also puts a link to the clone in place of the folder where they unpack the package afterwards. */
+/** npm 11 also puts a link to the clone in place of the folder where it unpacks the package afterwards. */
 function removeGlobalLink() {
   const folder = join(npm('root', '--global').trim(), 'swarmtop')
   if (existsSync(folder) && realpathSync(folder) === realpathSync('.')) {

@@ -6,8 +6,8 @@ export const checkPlatform = (platform: NodeJS.Platform): string | null =>
 
 /**
  * The message for a Node that is too old to run swarmtop, with a command that runs it on a newer one; null for a
- * supported Node. `version`: as in `process.versions.node`. `command`: the program and its arguments, as in `process.argv` after
- * Node.
+ * supported Node. `version`: as in `process.versions.node`. `command`: the program and its arguments, as in
+ * `process.argv` after Node.
  */
 export function checkNodeVersion(version: string, command: readonly string[]): string | null {
   if (Number.parseInt(version, 10) >= MIN_NODE) return null
