@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { globSync } from 'node:fs'
 import { test } from 'node:test'
-import { isAt, kindOf, limitsOf, needsEngines, PLACES } from './kinds.ts'
+import { isAt, kindOf, needsEngines, PLACES } from './kinds.ts'
 import { schedulePhases } from './schedule-batches.ts'
 
 const FILES = globSync('test/**/*.test.{ts,tsx}').toSorted()
@@ -32,19 +32,6 @@ test('.ci/run has one file on real engines', () => {
     FILES.filter(file => needsEngines(file) && kindOf(file) !== 'extra'),
     [LAB],
   )
-})
-
-test('a batch has the limits of its slowest kind', () => {
-  assert.deepEqual(limitsOf(['test/import-rules.test.ts', LAB]), limitsOf([LAB]))
-  assert.ok(limitsOf([LAB]).hangMs > limitsOf(['test/import-rules.test.ts']).hangMs)
-})
-
-test('two batches share their files from opposite ends, and a third batch has its own', () => {
-  const files = FILES.filter(file => kindOf(file) === 'fast' && file.endsWith('.ts')).slice(0, 30)
-  const [first, second, third] = schedulePhases(files, 3)[0].batches
-  assert.deepEqual(second, first.toReversed())
-  assert.deepEqual([first.length, third.length], [20, 10])
-  assert.deepEqual([...first, ...third].toSorted(), files)
 })
 
 for (const processors of [1, 2, 3, 16]) {

@@ -1,26 +1,20 @@
-import { Transform } from 'node:stream'
 import type { TestEvent } from 'node:test/reporters'
-import { toFailedTest } from './format-failures.ts'
-import { sendMessage } from './messages.ts'
+import { inspect } from 'node:util'
 
-/** Sends the results of a batch to the runner. */
+/** Passes the events of `node --test` to the launcher, which adds up those of all phases. */
 // biome-ignore lint/style/noDefaultExport: `--test-reporter` loads the default export.
-export default new Transform({
-  writableObjectMode: true,
-  transform: (event: TestEvent, _, done) => {
-    sendEvent(event)
-    done()
-  },
-})
+export default async function sendEvents(events: AsyncIterable<TestEvent>): Promise<void> {
+  // Ends the process group if the launcher was killed.
+  process.on('disconnect', () => process.kill(0, 'SIGKILL'))
+  for await (const { type, data } of events) {
+    const { error, ...details } = data.details ?? {}
+    const hasOwnFailure = type === 'test:complete' && error && error.failureType !== 'subtestsFailed'
+    process.send?.({ type, data: { ...data, details }, reason: hasOwnFailure ? formatReason(error) : undefined })
+  }
+}
 
-/** Node's own counts for the process. */
-const COUNT = /^(tests|suites|pass|fail|cancelled|skipped|todo|duration_ms) [\d.]+$/
-
-function sendEvent({ type, data }: TestEvent): void {
-  if (type === 'test:diagnostic' && !COUNT.test(data.message)) sendMessage({ kind: 'diagnostic', text: data.message })
-  if (type !== 'test:pass' && type !== 'test:fail') return
-  const { name, skip, todo, details } = data
-  if (type === 'test:fail') sendMessage({ kind: 'failed', test: toFailedTest(data) })
-  else if (skip || todo) sendMessage({ kind: 'skipped', reason: typeof skip === 'string' ? skip : null })
-  else if (details.type === 'test') sendMessage({ kind: 'passed', name, durationMs: details.duration_ms })
+/** Node wraps what a test has thrown. The message of an assertion already has the values of its properties. */
+function formatReason(error: Error): string | undefined {
+  const thrown = error.cause instanceof Error ? error.cause : error
+  return 'operator' in thrown ? thrown.stack : inspect(thrown)
 }

@@ -1,18 +1,16 @@
-import { execFile } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
-import { setMaxListeners } from 'node:events'
 import { realpathSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { parseArgs, promisify } from 'node:util'
+import { parseArgs } from 'node:util'
 import { describeEngine } from '../real-engines/lab/engine.ts'
 import { removeAbandonedLabs } from '../real-engines/lab/remove.ts'
 import { findTests, hasProperties } from './find-tests.ts'
-import { formatCommand, PROPERTY_VARIABLES } from './format-failures.ts'
 import { KINDS, kindOf, needsEngines, needsProgram } from './kinds.ts'
 import { findObstacles } from './left-out.ts'
-import { Output } from './output.ts'
-import { runBatch, type Settings } from './run-batch.ts'
+import { PROPERTY_VARIABLES, Results } from './results.ts'
+import { runBatches } from './run-batches.ts'
 import { schedulePhases } from './schedule-batches.ts'
 
 const HELP = `npm test                 runs the fast tests, which need no internet, docker, browser or root
@@ -21,8 +19,7 @@ npm run test:all         runs all tests, with whole sweeps
 npm run test:properties  runs the property tests with a new seed; SEED=N repeats a run, RUNS=N sets the number of cases
 
   --kind KIND     runs only the files of one kind: ${KINDS.join(', ')}
-  --name NAME     runs only the tests and suites with this name
-  --times         ends with the files and the tests that took longest`
+  --name NAME     runs only the tests and suites with this name`
 
 const MAX_SEED = 999_999_999
 
@@ -56,48 +53,30 @@ async function main(): Promise<number> {
   const candidates = values.properties ? found.files.filter(hasProperties) : found.files
   const selected = candidates.filter(file => kind === null || kindOf(file) === kind)
   const obstacles = findObstacles(selected)
+  const required = process.env.SWARMTOP_LAB === 'required' && obstacles.find(({ files }) => files.length > 0)
+  if (required) return end(`Can't run ${required.reason}.`, 1)
   const files = selected.filter(file => !obstacles.some(obstacle => obstacle.files.includes(file)))
-  const output = new Output(process.stdout, {
-    fileCount: files.length,
-    isVerbose: paths.length > 0,
-    hasTimes: values.times,
-  })
-  for (const { reason, files } of obstacles) {
-    if (process.env.SWARMTOP_LAB !== 'required' || files.length === 0) continue
-    output.onFailure({ title: 'required tests', reason: `Can't run ${reason}.`, command: formatCommand(files) })
-  }
-  const signal = abortOnSignals()
-  const settings = { name: values.name, signal, output, waitingFiles: new Set(files) }
-  if (await prepareProgram(files, output)) await runFiles(files, settings)
 
-  const hasPassed = output.close([
+  const hook = files.some(needsProgram) ? 'build' : 'patch'
+  if (spawnSync(process.execPath, ['source/build/package-hooks.js', hook], { stdio: 'inherit' }).status !== 0) return 1
+
+  const signal = abortOnSignals()
+  const results = new Results(files.length, paths.length > 0, console.log)
+  for (const phase of schedulePhases(files, availableParallelism())) {
+    if (!signal.aborted) await runBatches(phase, { name: values.name, signal, results })
+  }
+  // Engines have process groups of their own, and outlive a test that was killed.
+  if (files.some(needsEngines)) removeAbandonedLabs()
+
+  const otherCount = candidates.length - selected.length
+  const hasPassed = results.close([
     ...(files.some(needsEngines) ? [describeEngine()] : []),
-    ...(signal.aborted ? ['The run was interrupted.'] : []),
     ...(values.name === undefined ? [] : [`Left out the tests and suites whose whole name is not "${values.name}".`]),
     ...obstacles.map(({ reason }) => `Left out ${reason}.`),
-    ...explainOtherKinds(candidates.length - selected.length, kind === 'fast'),
+    ...(otherCount === 0 ? [] : [`Left out ${otherCount} files of other kinds. To run them too: npm run test:all`]),
     ...seedNotes,
   ])
-  return hasPassed && !signal.aborted ? 0 : 1
-}
-
-async function runFiles(files: readonly string[], settings: Settings): Promise<void> {
-  for (const { batches, processes } of schedulePhases(files, availableParallelism())) {
-    const queue = batches.values()
-    const work = async (): Promise<void> => {
-      for (const batch of queue) {
-        await runBatch(batch, settings)
-        // Engines have process groups of their own, and outlive a batch that was killed.
-        if (batch.some(needsEngines)) removeAbandonedLabs()
-      }
-    }
-    await Promise.all(Array.from({ length: processes }, work))
-  }
-}
-
-function explainOtherKinds(count: number, isFastRun: boolean): readonly string[] {
-  const which = isFastRun ? 'that are slow or need docker, ssh, a browser or root' : 'of other kinds'
-  return count === 0 ? [] : [`Left out ${count} files ${which}. To run them too: npm run test:all`]
+  return hasPassed ? 0 : 1
 }
 
 function end(text: string, code: number): number {
@@ -111,7 +90,6 @@ function readArguments() {
     properties: { type: 'boolean', default: false },
     kind: { type: 'string' },
     name: { type: 'string' },
-    times: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
   } as const
   try {
@@ -123,7 +101,6 @@ function readArguments() {
 
 /**
  * Removes settings of a CI server or a shell with which programs behave differently.
- * React is used as in the built program, except in tests of components.
  * All tests share one compile cache, also those that set HOME.
  */
 function settleEnvironment(): void {
@@ -132,31 +109,17 @@ function settleEnvironment(): void {
   if (process.env.DOCKER_CLI_FOLDER) process.env.PATH = `${process.env.DOCKER_CLI_FOLDER}:${process.env.PATH}`
   // Tests put sockets into folders of their own, for which the temporary folder of macOS leaves no room.
   if (tmpdir().length > 20) process.env.TMPDIR = realpathSync('/tmp')
-  // Some files set this zone for their whole process. No result may depend on the other files of a batch.
+  // Some files set this zone for their whole process. No result may depend on the other files of a process.
   process.env.TZ = 'UTC'
-  process.env.NODE_ENV = 'production'
   // tsx applies the setting for JSX only to the files that its configuration includes.
   process.env.TSX_TSCONFIG_PATH = join(import.meta.dirname, '../tsconfig.json')
   process.env.SWARMTOP_COMPILE_CACHE = join(process.cwd(), 'node_modules/.cache/swarmtop')
 }
 
-/** Ctrl+C does not reach the process groups of the batches. It can arrive twice: from the terminal and from npm. */
+/** Ctrl+C does not reach the process group of the tests. It can arrive twice: from the terminal and from npm. */
 function abortOnSignals(): AbortSignal {
   const stop = new AbortController()
-  setMaxListeners(0, stop.signal)
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(name, () => stop.abort())
   process.stdout.on('error', () => stop.abort())
   return stop.signal
-}
-
-/** Applies the patches, and builds the program if a test needs it. */
-async function prepareProgram(files: readonly string[], output: Output): Promise<boolean> {
-  const hook = files.some(needsProgram) ? 'build' : 'patch'
-  try {
-    await promisify(execFile)(process.execPath, ['source/build/package-hooks.js', hook])
-    return true
-  } catch (error) {
-    output.onFailure({ title: 'the build', reason: (error as Error).message, command: 'npm run build' })
-    return false
-  }
 }
