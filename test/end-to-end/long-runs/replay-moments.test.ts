@@ -13,6 +13,7 @@ import type { AppEvent } from '../../../source/dashboard/state/event.ts'
 import type { PastMoment } from '../../../source/dashboard/state/observations.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { recallTask } from '../../../source/dashboard/state/task-history.ts'
+import { RECORDERS } from '../../../source/recording/allowed-fields.ts'
 import type { HeaderLine, RecordedLine } from '../../../source/recording/line.ts'
 import { recordState } from '../../../source/recording/record-state.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
@@ -150,7 +151,7 @@ function stood(state: State) {
   const { reading, polling, statusTimes, journal, taskHistory, trends, resources } = state.swarm
   return {
     reading: reading && {
-      snapshot: reading.cluster.snapshot,
+      snapshot: asRecorded(reading.cluster.snapshot),
       receivedAt: reading.receivedAt,
       roundTripMs: reading.roundTripMs,
       host: settings.hosts[reading.host],
@@ -160,6 +161,9 @@ function stood(state: State) {
     read: readAtOf(resources),
   }
 }
+
+/** A snapshot has the swarm's object as the engine sends it, and a recording only its allowed fields. */
+const asRecorded = (snapshot: Snapshot) => ({ ...snapshot, apiCluster: RECORDERS.swarm.record(snapshot.apiCluster) })
 
 function wasKnown({
   reading,
@@ -297,7 +301,7 @@ describe('every moment is as the dashboard had it', () => {
       const moment = left.momentAt(state.now)
       const known = state.swarm.reading?.cluster.snapshot
       assert.ok(moment.reading && known)
-      assert.deepEqual(withoutPast(readSnapshot(moment.reading.api)), withoutPast(known))
+      assert.deepEqual(withoutPast(readSnapshot(moment.reading.api)), withoutPast(asRecorded(known)))
       assert.deepEqual(moment.link, state.swarm.polling.link)
       assert.ok(moment.taskHistory.taskCount <= state.swarm.taskHistory.taskCount)
     }
