@@ -5,6 +5,8 @@ import { quoteForShell } from '../../source/basics/shell-command.ts'
 /** `reason`: why the test has failed. It is missing if only tests inside it have failed. */
 export type SentEvent = TestEvent & { readonly reason?: string }
 
+export type Outcome = 'ended' | 'hung' | 'was interrupted'
+
 /** A file, and the suites and tests in it that lead to one test. */
 type Path = readonly string[]
 
@@ -37,12 +39,16 @@ export class Results {
     else if (type === 'test:diagnostic' && this.#isVerbose && data.entryFile) this.#print(`ℹ ${data.message}`)
     if (type === 'test:dequeue' && data.entryFile) this.#running.set(keyOf(data), this.#pathOf(data))
     if (type === 'test:complete') this.#complete(data, reason)
+    const isUnexplained = type === 'test:summary' && !data.success && this.#failures.length === 0
+    if (isUnexplained) this.#fail([], 'Node reports a failure outside of the tests.')
   }
 
   /** Fails each file that has begun and not ended, and names its last test. */
-  failOpenFiles(cause: string): void {
+  endPhase(outcome: Outcome): void {
     const innermost = new Map(this.#running.values().map(path => [path[0], path]))
+    const cause = outcome === 'ended' ? 'ended its process' : outcome
     for (const path of innermost.values()) this.#fail(path, `The file ${cause}.`)
+    if (innermost.size === 0 && outcome !== 'ended') this.#fail([], `The process ${cause}.`)
     this.#running.clear()
   }
 
@@ -83,8 +89,7 @@ export class Results {
   }
 
   #fail(path: Path, reason: string): void {
-    const lines =
-      path.length === 0 ? ['A process of the tests', reason] : [path.join(' › '), reason, formatRepeat(path)]
+    const lines = path.length === 0 ? ['a batch of files', reason] : [path.join(' › '), reason, formatRepeat(path)]
     const failure = `✖ ${lines.join('\n').replaceAll('\n', '\n  ')}\n`
     this.#failures.push(failure)
     this.#print(failure)

@@ -86,22 +86,23 @@ test('a test can await a timer that does not keep its process alive', async t =>
 const BLOCK = "console.log('blocking'); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)"
 
 for (const [cause, stop] of [
-  ['hung', t => t.mock.timers.tick(LIMITS.fast.hangMs)],
-  ['was interrupted', (_, abort) => abort.abort()],
+  ['hung', ({ t }) => t.mock.timers.tick(LIMITS.fast.hangMs)],
+  ['was interrupted', ({ abort }) => abort.abort()],
+  ['ended its process', ({ socket }) => socket.write('kill your parent')],
 ]) {
   test(`a file that ${cause} is named, and its programs are killed`, async t => {
     const path = join(temporaryFolder(t), 'alive.sock')
     const server = createServer().listen(path)
     atEnd(t, () => server.close())
-    const program = `['-e', "process.on('SIGTERM', () => {}); net.connect('${path}')"]`
-    const blocks = `process.getBuiltinModule('child_process').spawn(process.execPath, ${program}); ${BLOCK}`
+    const script = `process.on('SIGTERM', () => {}); net.connect('${path}').on('data', () => process.kill(process.ppid, 9))`
+    const blocks = `process.getBuiltinModule('child_process').spawn(process.execPath, ['-e', "${script}"]); ${BLOCK}`
     const abort = new AbortController()
     t.mock.timers.enable({ apis: ['setTimeout'] })
     const lines = []
     const ended = run(t, [`${FAILS}; test('blocks', () => { ${blocks} })`], { signal: abort.signal, lines })
     const [socket] = await once(server, 'connection')
     while (!lines.includes('blocking')) await setImmediate()
-    stop(t, abort)
+    stop({ t, abort, socket })
     t.mock.timers.reset()
     await once(socket.resume(), 'close')
     assert.match((await ended).text, new RegExp(`Failures:.*are bound.*0\\.mjs › blocks\n  The file ${cause}\\.`, 's'))

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { signalGroup } from '../../source/engine/stop-process.ts'
 import { waitFor } from '../helpers/process/wait-for.ts'
 import { ALWAYS_SELECTED } from './load-files.ts'
-import type { Results, SentEvent } from './results.ts'
+import type { Outcome, Results, SentEvent } from './results.ts'
 import type { Batch, Phase } from './schedule-batches.ts'
 
 type Settings = {
@@ -32,7 +32,7 @@ export async function runBatches(phase: Phase, { name, signal, results }: Settin
   // With NODE_TEST_CONTEXT, which the tests of this file have, `node --test` would run nothing.
   const env = { ...process.env, NODE_TEST_CONTEXT: undefined, SWARMTOP_TEST_WAIT_MS: String(phase.waitMs) }
   const child = spawn(process.execPath, args, { env, stdio: ['ignore', 'ignore', 'inherit', 'ipc'], detached: true })
-  const ended = Promise.withResolvers<'ended' | 'hung' | 'was interrupted'>()
+  const ended = Promise.withResolvers<Outcome>()
   const hangTimer = setTimeout(() => ended.resolve('hung'), phase.hangMs)
   using _ = addAbortListener(signal, () => ended.resolve('was interrupted'))
   child.on('exit', () => ended.resolve('ended'))
@@ -45,7 +45,7 @@ export async function runBatches(phase: Phase, { name, signal, results }: Settin
   const outcome = await ended.promise
   clearTimeout(hangTimer)
   child.removeAllListeners('message')
-  results.failOpenFiles(outcome === 'ended' ? 'ended its process' : outcome)
+  results.endPhase(outcome)
   // At SIGTERM, a process removes its lab. SIGKILL also ends a blocked thread, and programs that a test has left.
   if (outcome !== 'ended') await endGroup(child, 'SIGTERM')
   await endGroup(child, 'SIGKILL')
@@ -55,10 +55,8 @@ export async function runBatches(phase: Phase, { name, signal, results }: Settin
 function writeBatch(batch: Batch, index: number, folder: string): string {
   const file = join(folder, `batch-${String(index).padStart(3, '0')}.mjs`)
   const loader = JSON.stringify(import.meta.resolve('./load-files.ts'))
-  writeFileSync(
-    file,
-    `import { loadFiles } from ${loader}\nawait loadFiles(${JSON.stringify(batch)}, import.meta.dirname)`,
-  )
+  const code = `import { loadFiles } from ${loader}\nawait loadFiles(${JSON.stringify(batch)}, import.meta.dirname)`
+  writeFileSync(file, code)
   return file
 }
 
