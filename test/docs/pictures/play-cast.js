@@ -4,7 +4,7 @@ const player = window.AsciinemaPlayer.create({ data: given.text }, place, { prel
 player.addEventListener('ready', async () => {
   await player.seek(given.seconds)
   // It draws with the next frame of the page.
-  setTimeout(() => tell(Array.from(place.querySelectorAll('.ap-line'), readLine)), 500)
+  setTimeout(() => tell(Array.from(place.querySelectorAll('.ap-term-text > *'), readLine)), 500)
 })
 
 /** Pieces with the cell that each begins in. */
