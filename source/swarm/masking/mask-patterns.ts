@@ -58,7 +58,7 @@ const SECRET_PATTERNS: readonly RegExp[] = Object.values({
     /((?:pass|pwd|secret|token|key)[\w-]{0,64}(?:%22)?%3[AD](?:%22)?)(?!•)(?:[^\s"'<>&%]|%(?!2[26]))+/gi,
   // Webhook URLs, which need no password to send messages
   webhookOfKnownHost:
-    /(\b(?:hooks\.slack(?:-gov)?\.com|(?:[a-z]+\.)?discord(?:app)?\.com\/api\/(?:v\d+\/)?webhooks|(?:[\w-]{1,63}\.)?webhook\.office\.com|outlook\.office\.com\/webhook|hooks\.zapier\.com\/hooks|maker\.ifttt\.com\/trigger|chat\.googleapis\.com\/v1\/spaces|hc-ping\.com|ntfy\.sh)\/)(?!•)[^\s"'`<>\\)]+/gi,
+    /(\b(?:hooks\.slack(?:-gov)?\.com|(?:[a-z]+\.)?discord(?:app)?\.com\/api\/(?:v\d+\/)?webhooks|(?:[\w-]{1,63}\.)?webhook\.office\.com|outlook\.office\.com\/webhook|hooks\.zapier\.com\/hooks|maker\.ifttt\.com\/trigger|chat\.googleapis\.com\/v1\/spaces|hc-ping\.com|cronitor\.link|ntfy\.sh)\/)(?!•)[^\s"'`<>\\)]+/gi,
   telegramBot: /(\bapi\.telegram\.org\/bot)(?!•)[^\s"'`<>\\)]+/gi,
   webhookPath:
     /(:\/\/[^\s"'`<>\\]{1,300}?\/(?:hooks?|webhooks?|push|receiver\/v\d\/http|heartbeat|integration|ping)\/)(?!•)(?:[\da-f]{8}-[\da-f-]{20,}|(?=[a-z]{0,64}\d)[a-z\d]{10,})[^\s"'`<>\\)]*/gi,

@@ -60,7 +60,7 @@ const ACCOUNT = /(?<![\w.@-])([\w.@-]+(?::|\/| \/ | ))[^\s,;]+/g
 const WEB_ADDRESS = /^https?:\/\/[^\s,;]+$/
 
 /** Labels for Caddy whose secret follows a provider or a header: `caddy.tls.dns=cloudflare x`. */
-const CADDY_SECRET_NAME = /(?:tls\.dns|acme_dns|header_up(?:_\d+)?)$/
+const CADDY_SECRET_NAME = /(?:tls\.dns|acme_dns|dynamic_dns\.provider|header_up(?:_\d+)?)$/
 /** The word before the secret. `X-Forwarded-Proto` and a placeholder such as `{remote_host}` have none. */
 const CADDY_SUBJECT = /^\s*(?!X-Forwarded-)\S+\s+(?!\{[\w.-]+\}$)(?=\S)/
 
@@ -119,7 +119,7 @@ const POSSIBLE_SECRET = new RegExp(
   [
     SECRET_WORDS.source,
     QUOTING_WORDS.source,
-    /[=@|<$]|:\/\/|(?:^|[\s"'`,[])--?[a-z]|exec|stat |pw|psk|mdp|mot de|cred|auth|basic|sig|cookie|session|login|user|lookup|address|identified|thin:|invalid port|header|query|ntfy/
+    /[=@|<$]|:\/\/|(?:^|[\s"'`,[])--?[a-z]|exec|stat |pw|psk|mdp|mot de|cred|auth|basic|sig|cookie|session|login|user|lookup|address|identified|thin:|invalid port|header|query|ntfy|salt|cronitor/
       .source,
     // Known tokens
     /swm|eyj|gh[a-z]_|gl[prs]|xox|xapp|dckr|hvs|npm_|hf_|dop_|whsec|pypi|[sr]k[_-]|tskey|a[ks]ia|sg\.|aiza|age-/.source,

@@ -33,7 +33,7 @@ const DESCRIBES_SECRET =
 export const SECRET_WORDS =
   /pass|pwd|secret|token|key|credential|webhook|bearer|signature|basicauth|digestauth|private|authtok|kennwort|contraseña|senha|hasło|wachtwoord|lösenord|heslo|parola|пароль|密码|パスワード/i
 const SECRET_PARTS =
-  /(?:^|[^a-z])(?:auth|oauth2?|authorization|sig|creds?|(?:db|bind)?pw|psk|pin|jwt|pat|hmac|mdp|clave|cookie|community|j?session(?:id)?)(?:$|[^a-z])/i
+  /(?:^|[^a-z])(?:auth|oauth2?|authorization|sig|creds?|(?:db|bind)?pw|psk|pin|jwt|pat|hmac|salt|mdp|clave|cookie|community|j?session(?:id)?)(?:$|[^a-z])/i
 
 /**
  * True for values that are not secret although their names suggest it: `registry.auth=true`,
