@@ -21,7 +21,7 @@ import { followService, type OnService, updateService } from './changes/service-
 import { listDelayFlags, type WithDelay } from './changes/update-delay.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
 import { explainReplacement, mayReplaceTasks } from './consequences/task-replacement.ts'
-import { explainKeptMounts } from './data/changed-mounts.ts'
+import { explainChangedMounts } from './data/changed-mounts.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { ValueOperationDefinition } from './definition.ts'
@@ -128,7 +128,7 @@ function explainImage(operation: ChangeImage, entry: ClusterService, cluster: Cl
           fullText: `Image: ${formatImageBeside(service.image, image)} → ${formatImageBeside(image, service.image)}`,
         },
     ...explainOtherImage(entry, image),
-    ...explainKeptMounts(entry, { ...service, image }, cluster),
+    ...explainChangedMounts(entry, { ...service, image }, cluster),
     ...explainReplacement(entry, cluster, image),
     ...explainFailureAction(entry, service),
     ...(image.includes('@') ? [] : [info("The image isn't pinned: nodes may pull different builds of this tag")]),

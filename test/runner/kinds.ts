@@ -81,6 +81,8 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'engine/http/request',
     'engine/http/typed-call',
     'helpers/terminal',
+    'operations/data/ordinary-deploys',
+    'operations/data/other-storage',
     'operations/data/store-harms',
     'operations/remedies',
     'operations/risks/comes-true',

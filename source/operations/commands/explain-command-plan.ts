@@ -1,7 +1,7 @@
 import { A_MOMENT, formatRoughDuration } from '../../basics/durations.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
-import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
+import { ACCEPT_DATA_LOSS_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import { formatTolerance, formatToleranceChange } from '../consequences/tolerance.ts'
 import { type CommandPlan, isAffected, judgePlan, type PlanResult } from './command-plan.ts'
 import { explainPlannedObject, formatObjectName, type PlanEntry } from './explain-planned-object.ts'
@@ -87,7 +87,7 @@ function listNotes(plan: CommandPlan): readonly string[] {
   return [
     ...explainCommandDuration(plan),
     `Quorum: ${isSame ? `unchanged, ${formatTolerance(after)}` : change}`,
-    ...(harmsStore ? [`To accept this risk, label the service ${ACCEPT_RISK_LABEL}=true (deploy.labels)`] : []),
+    ...(harmsStore ? [`To accept this risk, label the service ${ACCEPT_DATA_LOSS_LABEL}=true (deploy.labels)`] : []),
   ]
 }
 

@@ -2,7 +2,7 @@ import { formatList, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
 import { type Consequence, info, toDurationLine } from '../consequences/consequence.ts'
 import { formatTolerance } from '../consequences/tolerance.ts'
-import { isConfirmedByNodes } from '../risks/inventory-risks.ts'
+import { isConfirmed } from '../risks/inventory-risks.ts'
 import { createClauseRisk, danger, type Risk, SWARM } from '../risks/risk.ts'
 import { impliesKind } from '../risks/risk-kinds.ts'
 import { type CommandPlan, isAffected, judgePlan, type PlannedObject, type PlannedProblem } from './command-plan.ts'
@@ -91,7 +91,7 @@ function explainRestarts(objects: readonly PlannedObject[]): readonly Consequenc
 
 /** Lost data or settings, downtime, a job that runs again and a refused image are dangers, even if the command succeeds. */
 function weigh({ severity, kind, risk }: PlannedProblem): Risk['weight'] {
-  if (risk !== undefined && !isConfirmedByNodes(risk)) return 'warning'
+  if (risk !== undefined && !isConfirmed(risk)) return 'warning'
   const isHarm =
     ['data', 'downtime', 'job', 'engine'].includes(kind) || risk?.kind === 'cannot-pull' || risk?.kind === 'port-moves'
   return severity === 'error' || isHarm ? 'danger' : 'warning'

@@ -14,6 +14,7 @@ import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { describeClosedPorts } from '../data/moved-bindings.ts'
+import { explainSlowStop } from '../data/shared-writes.ts'
 import { dropImpliedRisks } from '../risks/find-new-risks.ts'
 import { type Risk, type RiskCause, warning } from '../risks/risk.ts'
 import {
@@ -64,6 +65,9 @@ export function explainEviction(
     ...explainMoves(moving),
     ...explainInterruptedWork(moving),
     ...explainIgnoredStartFirst(moving),
+    ...[...new Set(reason === 'drain' ? listRunningServices(moving) : [])].flatMap(entry =>
+      explainSlowStop(entry, null, cluster),
+    ),
   ]
 }
 

@@ -1,92 +1,119 @@
 /* An update can separate a service from its data although no task changes its node. */
 
 import { posix } from 'node:path'
-import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
+import { HOUR_MS } from '../../basics/time-units.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
-import { findStoreData, findTaskFolder, type MountedData, type StoreData } from '../../swarm/cluster/store-data.ts'
+import {
+  type DataFolder,
+  findDataFolder,
+  findTaskFolder,
+  type MountedStorage,
+  selectMounted,
+} from '../../swarm/cluster/store-data.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
-import { dropRepeatedVolumes, fillMountsForTasks, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
-import { findLastWork, hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
-import { listVolumesWithOtherOptions } from '../../swarm/cluster/volume-options.ts'
+import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
+import {
+  findLastUpdateTime,
+  findLastWork,
+  hasVersionToReturnTo,
+  hasWorked,
+  isUpdateSuspect,
+  mayHoldData,
+} from '../../swarm/cluster/versions.ts'
+import { listVolumesWithOtherOptions, locateSource } from '../../swarm/cluster/volume-options.ts'
 import { findMajorVersion } from '../../swarm/rules/data-folders.ts'
 import { isWithinPath, type Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { createClauseRisk, danger, type Risk, rateStoreHarm, warning } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
-import { explainUnusedData, formatMounts, listPlaceNames } from './explain-data-loss.ts'
-import { findDataOfService } from './service-data.ts'
+import { formatMounts } from './explain-data-loss.ts'
 import { isWritten } from './shared-writes.ts'
 
-export const explainChangedMounts = (entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] => [
-  ...explainDroppedMounts(entry, next.mounts, cluster),
-  ...explainKeptMounts(entry, next, cluster),
-]
-
-/** The data stays behind because the service no longer mounts it. A removed service keeps no mounts. */
-export function explainDroppedMounts(
-  entry: ClusterService,
-  mounts: readonly Mount[],
-  cluster: Cluster,
-): readonly Risk[] {
-  const data = findDataOfService(entry, cluster)
-  if (data === null) return []
-  const dropped = data.slots.flatMap(({ slot, nodeIds: [nodeId = ''], volumes }) => {
-    const kept = listOpenedVolumes({ ...entry.service, mounts }, { slot, nodeId }, cluster)
-    return volumes.filter(({ source }) => !kept.some(volume => volume.source === source))
-  })
-  const present = data.nodes.flatMap(({ name, tasks }) => (tasks > 0 ? name : []))
-  const names = present.length > 0 ? present : listPlaceNames(data)
-  return explainUnusedData('data-abandoned', data, dropRepeatedVolumes(dropped), names)
+/** `old`: the version that has written the data. */
+type Update = {
+  readonly entry: ClusterService
+  readonly old: Service
+  readonly next: Service
+  readonly cluster: Cluster
 }
 
-/** A mount that the service keeps. `name`: its volumes or paths, with their templates filled in. */
-type KeptMount = { readonly old: Mount; readonly successors: readonly [Mount, ...Mount[]]; readonly name: string }
-
-/** Covers the mounts that stay. */
-export const explainKeptMounts = (entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] => [
-  ...listKeptMounts(entry, next, cluster).flatMap(kept => explainKeptData(entry, next, kept, cluster)),
-  ...explainIgnoredOptions(entry, next),
-]
-
-/** Only a well-known store shows whether the program still finds its data in a mount, and can read it. */
-function explainKeptData(entry: ClusterService, next: Service, kept: KeptMount, cluster: Cluster): readonly Risk[] {
+/** Compares the storage of the data folder before and after an update, and then the other mounts. */
+export function explainChangedMounts(entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] {
   const { service } = entry
-  const hostname = findTaskFolder(entry)?.hostname ?? undefined
-  const [before, after] = [findStoreData(service, hostname), findStoreData(next, hostname)]
-  if (before === null || after === null) return guessOtherPath(entry, kept)
-  if (before.mounted?.mount !== kept.old) {
-    const isRepair =
-      before.isKnown && before.mounted === null && kept.successors.some(mount => mount === after.mounted?.mount)
-    return isRepair ? [] : guessOtherPath(entry, kept)
-  }
-  const describe = (kind: RiskKind, clause: string): readonly Risk[] => [
-    rateStoreHarm(
-      { ...danger(kind, entry, `${service.name} ${clause}`), clause },
-      [service, next].some(isServiceAccepted),
-    ),
-  ]
-  const [major, nextMajor] = [findMajorVersion(service.image), findMajorVersion(next.image)]
-  if (major !== null && nextMajor !== null && major !== nextMajor) {
-    const isNewVolume = after.mounted !== null && !kept.successors.includes(after.mounted.mount)
-    const dataMajor = isNewVolume ? null : findMajorOfData(entry, kept.old, cluster)
-    if (dataMajor === null || dataMajor === nextMajor) return []
-    const cause = `the files are from version ${dataMajor}. Migrate them to ${nextMajor} first`
-    return describe('data-unreadable', `can't read its data in ${kept.name}: ${cause}`)
-  }
+  const hasData = (mount: Mount): boolean => mayHoldData(mount, entry, cluster.snapshot.takenAt)
+  // If no task has run with a new mount, the data is where the previous version had it.
+  const isRetry = service.hasPreviousSpec && next.template.mounts !== service.template.mounts
+  const old = isRetry && !service.mounts.every(hasData) ? readPreviousVersion(service) : service
+  const update = { entry, old, next, cluster }
+  const mounts = hasServiceRun(entry) ? old.mounts.filter(mount => keepsData(mount) && hasData(mount)) : []
+  const { mount, risks = [] } = compareDataFolders(mounts, update) ?? {}
+  const others = mounts.filter(({ source }) => source !== mount?.source)
+  return [...risks, ...compareMounts(others, update), ...explainIgnoredOptions(entry, next)]
+}
+
+const keepsData = (mount: Mount): boolean => isWritten(mount) || (mount.type === 'cluster' && !mount.isReadOnly)
+
+/** Returns the mount that it has judged. `null` unless both versions are stores with a known folder. */
+function compareDataFolders(mounts: readonly Mount[], update: Update): { mount: Mount; risks: readonly Risk[] } | null {
+  const before = findFolder(update.old, update)
+  const after = findFolder(update.next, update)
+  if (before === null || after === null) return null
+  const { storage } = before
+  if (storage.kind === 'mount')
+    return mounts.includes(storage.mount)
+      ? { mount: storage.mount, risks: judgeFolder(storage, before, after, update) }
+      : null
+  // A mount that moves to the folder is a repair.
+  const repaired = mounts.find(mount => shareFiles(mount, selectMounted(after)?.mount, update))
+  return repaired === undefined ? null : { mount: repaired, risks: [] }
+}
+
+/** A running task may have named its folder after its container. */
+function findFolder(version: Service, { entry }: Update): DataFolder | null {
+  const data = findDataFolder(version, { hostname: findTaskFolder(entry)?.hostname ?? undefined })
+  return data?.storage.kind === 'unknown' ? null : data
+}
+
+function judgeFolder(data: MountedStorage, before: DataFolder, after: DataFolder, update: Update): readonly Risk[] {
+  const { entry, old, next } = update
+  const name = nameMounts([data.mount], update)
+  const successor = findSuccessor(data.mount, update)
+  const nextMount = selectMounted(after)?.mount
+  const isNewVolume = nextMount !== undefined && keepsData(nextMount) && !shareFiles(data.mount, nextMount, update)
+  const isSameProgram = before.store?.names === after.store?.names
+  const [major, nextMajor] = [findMajorVersion(old.image), findMajorVersion(next.image)]
+  const changesFormat = isSameProgram && before.store?.majorVersion && major !== null && major !== nextMajor
+  // The tag of another image doesn't prove that its folder differs.
+  if ([next, { ...next, image: old.image }].some(version => isSameFolder(old, version, update)))
+    return changesFormat ? explainOtherFormat(data.mount, nextMajor, update) : []
+  if (changesFormat && nextMajor !== null && successor !== undefined && !isNewVolume)
+    return explainOtherFormat(data.mount, nextMajor, update)
   // No later task would have found the data of an ended one.
   if (before.isPerTask && findTaskFolder(entry) === null) return []
-  // The tag of another image doesn't prove that its folder differs.
-  const versions = [after, findStoreData({ ...next, image: service.image }, hostname)]
-  if (versions.some(version => isSameData(before.mounted, version?.mounted ?? null, kept))) return []
-  return describe('data-misplaced', `starts without its data: ${explainOtherPlace(before.mounted, after, kept)}`)
+  if (mayUndoUpdate(update) && isSameFolder(readPreviousVersion(entry.service), next, update))
+    return [explainReturn(name, update)]
+  const isMigration = isNewVolume && (!isSameProgram || major !== nextMajor)
+  if (successor !== undefined)
+    return isMigration ? [] : [explainEmptyStart(explainOtherPlace(data, after, successor, name), update)]
+  const isHarm = before.owner === 'database' && after.owner === 'database' && !isMigration
+  return isHarm ? [explainEmptyStart(`it no longer mounts ${name}`, update)] : compareMounts([data.mount], update)
+}
+
+function explainOtherFormat(mount: Mount, nextMajor: string | null, update: Update): readonly Risk[] {
+  const dataMajor = findMajorOfData(mount, update)
+  if (dataMajor === null || dataMajor === nextMajor) return []
+  const files = `read its data in ${nameMounts([mount], update)}: the files are from version ${dataMajor}`
+  return nextMajor === null
+    ? [describe(warning, 'may-miss-data', `may not ${files}, and the new tag has no version`, update)]
+    : [describeHarm('data-unreadable', `can't ${files}. Migrate them to ${nextMajor} first`, update)]
 }
 
 /** The major version that has last worked on the data in a mount. `null` if none is known to have worked. */
-function findMajorOfData(entry: ClusterService, { source }: Mount, cluster: Cluster): string | null {
-  if (!hasServiceRun(entry)) return null
+function findMajorOfData({ source }: Mount, { entry, cluster }: Update): string | null {
   const { service, slots, kind } = entry
   const hasMount = ({ template }: Task | Service): boolean => template.mountSources.includes(source)
   const tasks = slots.flatMap(slot => slot.tasks).filter(hasMount)
@@ -101,6 +128,69 @@ function findMajorOfData(entry: ClusterService, { source }: Mount, cluster: Clus
   if (previousMajor !== major && hasMount(previous)) return previousMajor
   return crashes.length === 0 ? major : null
 }
+
+function explainOtherPlace(data: MountedStorage, { path, store }: DataFolder, successor: Mount, name: string): string {
+  const { target, subpath = '' } = successor
+  const dataPath = posix.resolve('/', target, posix.relative(posix.resolve('/', subpath), data.pathInSource))
+  const advice = store?.folderOption === undefined ? '' : `. Use ${store.folderOption}=${dataPath}`
+  return successor.source === data.mount.source && isWithinPath(dataPath, target) && !isSamePath(dataPath, path)
+    ? `it reads ${path}, but the data in ${name} is then at ${dataPath}${advice}`
+    : `${path} then no longer has the data in ${name}`
+}
+
+/** Nothing shows which of these mounts the program needs, or whether it follows one to another path. */
+function compareMounts(mounts: readonly Mount[], update: Update): readonly Risk[] {
+  const moved = mounts.flatMap(mount => explainMovedMount(mount, update))
+  const dropped = mounts.filter(mount => findSuccessor(mount, update) === undefined)
+  if (dropped.length === 0) return moved
+  const names = nameMounts(dropped, update)
+  const previous = readPreviousVersion(update.entry.service).mounts.filter(keepsData)
+  const hasPreviousMounts =
+    previous.length === update.next.mounts.filter(keepsData).length &&
+    previous.every(mount => findSuccessor(mount, update) !== undefined)
+  const abandoned = describe(danger, 'data-abandoned', `no longer uses the data in ${names}`, update)
+  return [hasPreviousMounts && mayUndoUpdate(update) ? explainReturn(names, update) : abandoned, ...moved]
+}
+
+function explainMovedMount(mount: Mount, update: Update): readonly Risk[] {
+  const successor = findSuccessor(mount, update)
+  if (successor === undefined || isAtSamePlace(mount, successor)) return []
+  const move = `${nameMounts([mount], update)} moves from ${formatTarget(mount)} to ${formatTarget(successor)}`
+  return [describe(warning, 'may-miss-data', `may not find its data: ${move}`, update)]
+}
+
+/**
+ * Whether the storage of the last update has little data: it is under an hour old, or no task has worked since. That does
+ * not hold if the update was itself a return to older data.
+ */
+function mayUndoUpdate({ entry, cluster }: Update): boolean {
+  const { service, slots, desired, kind } = entry
+  const now = cluster.snapshot.takenAt
+  const { earlier = [], later = [] } = Object.groupBy(
+    slots.flatMap(({ tasks }) => tasks),
+    ({ createdAt }) => (createdAt < (service.update?.startedAt ?? 0) ? 'earlier' : 'later'),
+  )
+  const previous = readPreviousVersion(service).template.mountSources
+  const added = service.template.mountSources.filter(source => !previous.includes(source))
+  const isOlderData = earlier.some(({ template }) => template.mountSources.some(source => added.includes(source)))
+  if (!hasVersionToReturnTo(service) || isOlderData) return false
+  const hasNotWorked = desired === 0 || (isUpdateSuspect(entry, cluster) && !hasWorked(later, kind, now))
+  return now - findLastUpdateTime(service) < HOUR_MS || hasNotWorked
+}
+
+const explainReturn = (names: string, update: Update): Risk =>
+  describe(warning, 'may-miss-data', `leaves what it has written in ${names}`, update)
+
+const explainEmptyStart = (cause: string, update: Update): Risk =>
+  describeHarm('data-misplaced', `starts without its data: ${cause}`, update)
+
+const describeHarm = (kind: RiskKind, clause: string, update: Update): Risk =>
+  rateStoreHarm(describe(danger, kind, clause, update), [update.entry.service, update.next].some(acceptsDataLoss))
+
+const describe = (create: typeof danger, kind: RiskKind, clause: string, { entry }: Update): Risk => ({
+  ...create(kind, entry, `${entry.service.name} ${clause}`),
+  clause,
+})
 
 /** A return to the previous options needs no warning, because the nodes still have those. */
 function explainIgnoredOptions(entry: ClusterService, next: Service): readonly Risk[] {
@@ -120,33 +210,36 @@ function explainIgnoredOptions(entry: ClusterService, next: Service): readonly R
     )
 }
 
-function listKeptMounts(entry: ClusterService, next: Service, cluster: Cluster): readonly KeptMount[] {
-  const fill = (mount: Mount): readonly Mount[] => fillMountsForTasks([mount], entry, cluster)
-  return entry.service.mounts.filter(isWritten).flatMap(old => {
-    const volumes = fill(old)
-    const isOld = ({ source }: Mount, index: number): boolean => source === volumes[index]?.source
-    const [first, ...others] = next.mounts.filter(mount => fill(mount).every(isOld))
-    return first === undefined ? [] : { old, successors: [first, ...others], name: formatMounts(volumes) }
-  })
+/** The mount of the next version that has files of this one. */
+function findSuccessor(mount: Mount, update: Update): Mount | undefined {
+  const successors = update.next.mounts.filter(other => shareFiles(mount, other, update))
+  return successors.find(other => isAtSamePlace(mount, other)) ?? successors[0]
 }
 
-const isSameData = (old: MountedData | null, now: MountedData | null, { successors }: KeptMount): boolean =>
-  now !== null && successors.includes(now.mount) && now.pathInSource === old?.pathInSource
-
-function explainOtherPlace(old: MountedData, { path, folderOption }: StoreData, kept: KeptMount): string {
-  const [{ target, subpath = '' }] = kept.successors
-  const dataPath = posix.resolve('/', target, posix.relative(posix.resolve('/', subpath), old.pathInSource))
-  const advice = folderOption === undefined ? '' : `. Use ${folderOption}=${dataPath}`
-  return isWithinPath(dataPath, target) && !isSamePath(dataPath, path)
-    ? `it reads ${path}, but the data in ${kept.name} is then at ${dataPath}${advice}`
-    : `${path} then no longer has the data in ${kept.name}`
+/** Whether both versions have their data folder in a mount, and at the same place outside their containers. */
+function isSameFolder(one: Service, other: Service, update: Update): boolean {
+  const [place, otherPlace] = [one, other]
+    .map(version => selectMounted(findFolder(version, update)))
+    .map(data => (data !== null && keepsData(data.mount) ? locate(data.mount, data.pathInSource, update) : null))
+  return place !== null && place === otherPlace
 }
 
-function guessOtherPath(entry: ClusterService, { old, successors, name }: KeptMount): readonly Risk[] {
-  if (successors.some(({ target, subpath }) => isSamePath(target, old.target) && subpath === old.subpath)) return []
-  const clause = `may not find its data: ${name} moves from ${formatTarget(old)} to ${formatTarget(successors[0])}`
-  return [{ ...warning('mount-moved', entry, `${entry.service.name} ${clause}`), clause }]
+const shareFiles = (mount: Mount, other: Mount | undefined, update: Update): boolean =>
+  other !== undefined && locate(mount, '', update) === locate(other, '', update)
+
+/** Identifies a folder of a mount, for all tasks. */
+function locate(mount: Mount, folder: string, { entry, old, next, cluster }: Update): string {
+  const source = posix.join(locateSource(mount.source, [old, next]), folder, '/')
+  return fillMountsForTasks([{ ...mount, source }], entry, cluster)
+    .map(filled => filled.source)
+    .join('\n')
 }
+
+const nameMounts = (mounts: readonly Mount[], { entry, cluster }: Update): string =>
+  formatMounts(fillMountsForTasks(mounts, entry, cluster))
+
+const isAtSamePlace = (one: Mount, other: Mount): boolean =>
+  isSamePath(one.target, other.target) && one.subpath === other.subpath
 
 const isSamePath = (one: string, other: string): boolean => isWithinPath(one, other) && isWithinPath(other, one)
 

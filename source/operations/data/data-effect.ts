@@ -17,7 +17,13 @@ import {
   type ResultWhenTied,
   type TasksLeavingData,
 } from './explain-data-loss.ts'
-import { findDataOfService, hasSlotVolumes, listVolumesOfSlots, type ServiceData } from './service-data.ts'
+import {
+  findDataOfService,
+  hasSlotVolumes,
+  listVolumesOfSlots,
+  type ServiceData,
+  selectKeptData,
+} from './service-data.ts'
 import { explainJoiningTasks, isWrittenByAll } from './shared-writes.ts'
 
 /** How an operation separates services from their data, as the last reading shows it. */
@@ -118,8 +124,9 @@ export function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Clus
  * Finds the effect of replacing all tasks of a service. The scheduler may prefer another node to the one with the data.
  * `service`: the new version.
  */
-export function findDataEffectOfUpdate(service: Service, data: ServiceData | null, cluster: Cluster): DataEffect {
-  if (data === null) return {}
+export function findDataEffectOfUpdate(service: Service, present: ServiceData | null, cluster: Cluster): DataEffect {
+  if (present === null) return {}
+  const data = selectKeptData(present, service, cluster)
   const nodes = data.nodes.filter(({ tasks }) => tasks > 0)
   if (data.isDown || data.placeIds === null)
     return {

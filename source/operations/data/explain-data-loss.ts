@@ -2,6 +2,7 @@ import { ALL_NAMES, formatAlternatives, formatList, formatNames, MAX_SHOWN_NAMES
 import { formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { formatMountName, formatSharingCaveat, isPath } from '../../swarm/cluster/local-data.ts'
+import { selectMounted } from '../../swarm/cluster/store-data.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Consequence } from '../consequences/consequence.ts'
@@ -214,7 +215,7 @@ export const explainAnonymousVolumes = (services: readonly ServiceData[], isCert
     const fate = isDeleted ? 'deleted with the tasks' : `lost: ${cause}`
     const clause = `its data at ${formatNames(targets, ALL_NAMES)} ${isCertain ? 'is' : 'may be'} ${fate}`
     const risk = { ...danger('data-deleted', data, explain), clause }
-    const hasStoreData = isCertain && targets.includes(data.store?.mounted?.mount.target ?? '')
+    const hasStoreData = isCertain && targets.includes(selectMounted(data.store)?.mount.target ?? '')
     const owner = (hasStoreData && data.store?.owner) || 'other'
     return targets.length === 0 ? [] : rateDeletion(risk, owner, data.isAccepted)
   })

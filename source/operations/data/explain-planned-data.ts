@@ -1,11 +1,11 @@
 import { sum } from '../../basics/amounts.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
-import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { isSameMachine } from '../../swarm/cluster/local-data.ts'
 import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
-import { findStoreData } from '../../swarm/cluster/store-data.ts'
+import { findDataFolder } from '../../swarm/cluster/store-data.ts'
 import { dropRepeatedVolumes, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
 import { danger, type Risk } from '../risks/risk.ts'
@@ -23,19 +23,25 @@ import {
   type TasksLeavingData,
 } from './explain-data-loss.ts'
 import { explainMovedBindings } from './moved-bindings.ts'
-import { findDataOfAllServices, hasSlotVolumes, listVolumesOfSlots, type ServiceData } from './service-data.ts'
+import {
+  findDataOfAllServices,
+  hasSlotVolumes,
+  listVolumesOfSlots,
+  type ServiceData,
+  selectKeptData,
+} from './service-data.ts'
 import { explainJoiningTasks, explainSharedData, isWrittenByAll } from './shared-writes.ts'
 
 /** Explains which tasks leave their data, ports or socket. Tasks that stay on their node or stay pending are left out. */
 export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[] {
   const movesByService = Map.groupBy(plan.moves, ({ serviceId }) => serviceId)
   const rolledBack = plan.operations.flatMap(operation => (operation.kind === 'roll-back' ? operation.serviceId : []))
-  const planned = findDataOfAllServices(cluster).map(data => {
-    const isAccepted = data.isAccepted || isServiceAccepted(plan.newSettings?.get(data.id) ?? { labels: {} })
-    return {
-      data: { ...data, isAccepted, ...(rolledBack.includes(data.id) && { isRolledBack: true as const }) },
-      moves: movesByService.get(data.id) ?? [],
-    }
+  const planned = findDataOfAllServices(cluster).map(present => {
+    const next = plan.newSettings?.get(present.id)
+    const isAccepted = present.isAccepted || (next !== undefined && acceptsDataLoss(next))
+    const data = { ...present, isAccepted, ...(rolledBack.includes(present.id) && { isRolledBack: true as const }) }
+    const kept = next === undefined ? data : selectKeptData(data, next, cluster)
+    return { data, kept, moves: movesByService.get(data.id) ?? [] }
   })
   const scaled = planned.filter(({ data }) =>
     plan.operations.some(
@@ -44,9 +50,9 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
   )
   return [
     ...explainTasksLeavingData(
-      planned.flatMap(({ data, moves }) => (data.isDown ? [] : findTasksLeavingData(data, moves, plan))),
+      planned.flatMap(({ kept, moves }) => (kept.isDown ? [] : findTasksLeavingData(kept, moves, plan))),
     ),
-    ...planned.flatMap(({ data, moves }) => explainNewTasks(data, moves, mayReturnToData(data, plan, cluster))),
+    ...planned.flatMap(({ kept, moves }) => explainNewTasks(kept, moves, mayReturnToData(kept, plan, cluster))),
     ...planned.flatMap(({ data, moves }) => explainPlannedSharing(data, moves, plan, cluster)),
     ...planned.flatMap(({ data, moves }) => explainPlannedBindings(data, moves, plan, cluster)),
     ...scaled.flatMap(({ data, moves }) => explainRemovedReplicas(data, moves)),
@@ -73,10 +79,10 @@ function explainStoppedTasks(data: ServiceData, moves: readonly PlannedMove[], {
   return stops.length === 0 ? [] : explainAnonymousVolumes([data], isCertain)
 }
 
-/** Whether a later task replaces one that stops. `explainKeptMounts` judges a new version that has a fixed folder. */
+/** Whether a later task replaces one that stops. `explainChangedMounts` judges a new version that has a fixed folder. */
 function leavesTaskFolder({ id }: ServiceData, moves: readonly PlannedMove[], { newSettings }: Plan): boolean {
   const next = newSettings?.get(id)
-  if (next !== undefined && !findStoreData(next)?.isPerTask) return false
+  if (next !== undefined && !findDataFolder(next)?.isPerTask) return false
   const isStopped = next?.mode.kind === 'replicated' && next.mode.replicas === 0
   return moves.some(({ from, change }) => from !== null && (change !== 'ends' || isStopped))
 }

@@ -1,5 +1,5 @@
 import { memoize, memoizePair } from '../../basics/memoize.ts'
-import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
@@ -7,12 +7,14 @@ import { findAllowedNodes, isTiedToNode } from '../../swarm/cluster/placement.ts
 import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
 import { findHome, findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
 import { listKeptDataNodes, readKeptReplicas } from '../../swarm/cluster/stacks.ts'
-import { findStoreData, findTaskFolder, type StoreData, type TaskFolder } from '../../swarm/cluster/store-data.ts'
+import { type DataFolder, findDataFolder, findTaskFolder, type TaskFolder } from '../../swarm/cluster/store-data.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
+import { mayHoldData } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatKeepOnNodeCommand } from '../changes/docker-command.ts'
 import { formatUpdateSideEffects } from '../consequences/any-update.ts'
@@ -30,10 +32,10 @@ export type ServiceData = {
   /** The volumes of its running tasks that have no name, or a new one for each task. */
   readonly anonymousVolumes: readonly Mount[]
   /** `null` unless it is a well-known store. */
-  readonly store: StoreData | null
+  readonly store: DataFolder | null
   /** `null` unless its next task looks for its data in another folder. */
   readonly taskFolder: TaskFolder | null
-  /** Its label accepts a loss of its data. */
+  /** Its label accepts a harm to its database. */
   readonly isAccepted: boolean
   /** Paths that the service only reads. */
   readonly readOnlyPaths: readonly Mount[]
@@ -116,9 +118,9 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
     slots: slotData,
     isSharing: working.length > new Set(working.flatMap(({ nodeIds }) => nodeIds)).size,
     anonymousVolumes: entry.running === 0 ? [] : mounts.filter(({ dataAfterMove }) => dataAfterMove === 'task-volume'),
-    store: entry.kind === 'server' ? findStoreData(service) : null,
+    store: entry.kind === 'server' ? findDataFolder(service) : null,
     taskFolder,
-    isAccepted: isServiceAccepted(service),
+    isAccepted: acceptsDataLoss(service),
     readOnlyPaths,
     isReplicated,
     desiredTasks: entry.desired,
@@ -134,6 +136,16 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
     tieEffect: formatUpdateSideEffects(entry, cluster),
   }
 })
+
+/** Leaves out the volumes that the next version does not mount. Its node no longer matters for them. */
+export function selectKeptData(data: ServiceData, { mounts }: Service, cluster: Cluster): ServiceData {
+  const slots = data.slots.map(one => {
+    const opened = listOpenedVolumes({ ...data, mounts }, { slot: one.slot, nodeId: one.nodeIds[0] ?? '' }, cluster)
+    return { ...one, volumes: one.volumes.filter(({ source }) => opened.some(volume => volume.source === source)) }
+  })
+  const persistentMounts = dropRepeatedVolumes(slots.flatMap(({ volumes }) => volumes))
+  return persistentMounts.length === data.persistentMounts.length ? data : { ...data, slots, persistentMounts }
+}
 
 /** Each volume of these slots once. */
 export const listVolumesOfSlots = ({ slots }: ServiceData, numbers: readonly number[]): readonly OpenedVolume[] =>
@@ -156,9 +168,10 @@ function listSlotData(entry: ClusterService, nodeIds: readonly string[], cluster
     slot: index + 1,
     nodeIds,
   }))
+  const mounts = service.mounts.filter(mount => mayHoldData(mount, entry, cluster.snapshot.takenAt))
   return (desired > 0 && known.length > 0 ? known : stopped).map(one => ({
     ...one,
-    volumes: listOpenedVolumes(service, { slot: one.slot, nodeId: one.nodeIds[0] ?? '' }, cluster),
+    volumes: listOpenedVolumes({ ...service, mounts }, { slot: one.slot, nodeId: one.nodeIds[0] ?? '' }, cluster),
   }))
 }
 

@@ -1,21 +1,22 @@
 import { ALL_NAMES, formatList } from '../../basics/name-lists.ts'
-import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findPlacementObstacle } from '../../swarm/cluster/placement.ts'
 import type { SharedData } from '../../swarm/cluster/shared-data.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
-import { findStoreData, type StoreData } from '../../swarm/cluster/store-data.ts'
+import { type DataFolder, findDataFolder, selectMounted } from '../../swarm/cluster/store-data.ts'
 import { fillMountsForTasks, isPerSlot, isPersistent, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
+import { MAX_STOP_WAIT_MS } from '../../swarm/life/task-times.ts'
 import { hasNameOfTask, type Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import { danger, type Risk, rateStoreHarm } from '../risks/risk.ts'
+import { createClauseRisk, danger, type Risk, rateStoreHarm } from '../risks/risk.ts'
 import { formatMounts } from './explain-data-loss.ts'
 import type { ServiceData } from './service-data.ts'
 
 /**
  * With start-first, the new task mounts the data while the old one still writes to it. Most databases do not survive
- * that. Data that several tasks of the service share already is left out. `next`: the new version, with the order.
+ * that. `next`: the new version, with the order.
  */
 export function explainSharedWrites(
   entry: ClusterService,
@@ -23,24 +24,12 @@ export function explainSharedWrites(
   cluster: Cluster,
   flag = '--update-order',
 ): readonly Risk[] {
-  const { service, slots } = entry
+  const { service } = entry
   // With the same version, the update is forced and replaces all tasks.
   const keptVersion = next.template.version === service.template.version ? null : next.template.version
-  if (next.settings.updateConfig.order !== 'start-first') return explainWaitingTasks(entry, keptVersion, cluster)
-  const written = service.mounts.filter(
-    mount => isWritten(mount) && next.mounts.some(other => isWritten(other) && other.source === mount.source),
-  )
-  if (written.length === 0) return []
-  const nodeIds = slots.flatMap(slot => (slot.isRunning ? (findCurrentTask(slot)?.nodeId ?? []) : []))
-  const mayMeetOnNode =
-    new Set(nodeIds).size === nodeIds.length &&
-    nodeIds.some(id => {
-      const node = cluster.nodeById.get(id)
-      return node !== undefined && findPlacementObstacle(node, next, null, cluster) === null
-    })
-  const mounts = written.filter(mount =>
-    isOnEveryNode(mount) ? entry.desired === 1 && nodeIds.length > 0 : mayMeetOnNode,
-  )
+  if (next.settings.updateConfig.order !== 'start-first')
+    return [...explainWaitingTasks(entry, keptVersion, cluster), ...explainSlowStop(entry, next, cluster)]
+  const mounts = listCommonMounts(entry, next, cluster)
   if (mounts.length === 0) return []
   const volumes = fillMountsForTasks(mounts, entry, cluster)
   const explain = (tasks: string, max?: number): string =>
@@ -49,13 +38,46 @@ export function explainSharedWrites(
     ...danger('shared-writes', entry, max => explain(`Two tasks of ${service.name}`, max)),
     clause: explain('two tasks'),
   }
-  const isHarmful = entry.kind === 'server' && hasDatabase(mounts, findStoreData(service))
-  return [isHarmful ? rateStoreHarm(risk, [service, next].some(isServiceAccepted)) : risk]
+  const isHarmful = entry.kind === 'server' && hasDatabase(mounts, findDataFolder(service))
+  return [isHarmful ? rateStoreHarm(risk, [service, next].some(acceptsDataLoss)) : risk]
+}
+
+/** Swarm waits only a minute for the old task. `next`: the new version, or `null` if the task leaves its node. */
+export function explainSlowStop(entry: ClusterService, next: Service | null, cluster: Cluster): readonly Risk[] {
+  const { service } = entry
+  if (service.template.stopGraceMs <= MAX_STOP_WAIT_MS) return []
+  // A task that is stopping does not count for the limit per node.
+  const mounts = listCommonMounts(entry, { ...(next ?? service), maxReplicasPerNode: 0 }, cluster).filter(
+    mount => next !== null || isOnEveryNode(mount),
+  )
+  const names = formatMounts(fillMountsForTasks(mounts, entry, cluster))
+  const clause = `if a task needs over a minute to stop, Swarm starts the next one anyway, and both write to the same data (${names})`
+  return mounts.length === 0 ? [] : [createClauseRisk('warning', 'slow-stop', service, clause)]
+}
+
+/** The mounts to which a running task and its successor may both write. Data that replicas already share is left out. */
+function listCommonMounts(entry: ClusterService, next: Service, cluster: Cluster): readonly Mount[] {
+  const written = entry.service.mounts.filter(
+    mount => isWritten(mount) && next.mounts.some(other => isWritten(other) && other.source === mount.source),
+  )
+  if (written.length === 0) return []
+  const nodeIds = entry.slots.flatMap(slot => (slot.isRunning ? (findCurrentTask(slot)?.nodeId ?? []) : []))
+  const mayMeetOnNode =
+    new Set(nodeIds).size === nodeIds.length &&
+    nodeIds.some(id => {
+      const node = cluster.nodeById.get(id)
+      return node !== undefined && findPlacementObstacle(node, next, null, cluster) === null
+    })
+  return written.filter(mount =>
+    isOnEveryNode(mount) ? nodeIds.length > 0 && (entry.desired === 1 || isPerSlot(mount)) : mayMeetOnNode,
+  )
 }
 
 /** Whether one of these mounts has the folder that all tasks of a well-known database use. */
-const hasDatabase = (mounts: readonly Mount[], store: StoreData | null): boolean =>
-  store?.owner === 'database' && !store.isPerTask && mounts.some(({ target }) => target === store.mounted?.mount.target)
+const hasDatabase = (mounts: readonly Mount[], store: DataFolder | null): boolean =>
+  store?.owner === 'database' &&
+  !store.isPerTask &&
+  mounts.some(({ target }) => target === selectMounted(store)?.mount.target)
 
 /** The risk belongs to the first service, which the change has brought to the data. */
 export function explainSharedData({ services, mount, isCertain }: SharedData): readonly Risk[] {
@@ -64,7 +86,7 @@ export function explainSharedData({ services, mount, isCertain }: SharedData): r
   const names = formatList(others.map(({ name }) => name))
   const clause = `${isCertain ? 'writes' : 'may write'} to the same data as ${names}: two databases in ${formatMounts([mount])} can destroy it`
   const risk = { ...danger('shared-writes', service, `${service.name} ${clause}`), clause, isCertain }
-  return [rateStoreHarm(risk, services.some(isServiceAccepted))]
+  return [rateStoreHarm(risk, services.some(acceptsDataLoss))]
 }
 
 /**

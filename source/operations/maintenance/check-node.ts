@@ -176,6 +176,7 @@ function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']
     ...fail('rejected'),
     ...fail('data'),
     ...fail('port'),
+    ...mention('data', 'slow-stop'),
     ...mention('socket', 'worker-socket'),
     ...mention('rejected', 'other-system'),
   ]

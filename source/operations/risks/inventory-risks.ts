@@ -1,5 +1,5 @@
-import { formatAlternatives, formatList, formatNames } from '../../basics/name-lists.ts'
-import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
+import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasImage, type Inventory, isPrivateImage, isPullFailing, runsImage } from '../../swarm/cluster/inventory.ts'
 import { findTaskData } from '../../swarm/cluster/store-data.ts'
@@ -20,15 +20,15 @@ export function findInventoryRisks(
     ...checkImage(move, inventory),
     ...checkData(move, inventory),
   ])
-  return [...risks.filter(isConfirmedByNodes), ...mergeSuspicions(risks)]
+  return [...risks.filter(isConfirmed), ...mergeSuspicions(risks)]
 }
 
 /** A suspicion neither holds a maintenance nor changes an exit code. */
-export const isConfirmedByNodes = ({ kind }: Pick<Risk, 'kind'>): boolean => !Object.hasOwn(SUSPICIONS, kind)
+export const isConfirmed = ({ kind }: Pick<Risk, 'kind'>): boolean => !Object.hasOwn(SUSPICIONS, kind)
 
 /** Whether reading the nodes would confirm the risk, or rule it out. */
 export const canNodesSettle = (risk: Pick<Risk, 'kind'>): boolean =>
-  !isConfirmedByNodes(risk) && risk.kind !== 'needs-login' && risk.kind !== 'no-volume'
+  !isConfirmed(risk) && risk.kind !== 'needs-login' && risk.kind !== 'no-volume'
 
 /** Whether a risk of the inventory is about data. All its other risks are about images. */
 export const isAboutData = ({ kind }: Pick<Risk, 'kind'>): boolean =>
@@ -102,17 +102,17 @@ function checkImage({ entry, from, to, fallback, keepsTask }: LinkedMove, invent
 function checkData({ entry, from, getsAcceptance = false }: LinkedMove, inventory: Inventory): readonly Risk[] {
   const data = stopsServer({ entry, from }) ? findTaskData(entry.service, inventory) : null
   if (data === null) return []
-  const { folders, place, isSeen, owner } = data
-  const [where, probably] = [formatNames(folders), isSeen ? '' : 'probably ']
-  const isInVolume = place === 'image-volume'
+  const { kind, target: where, certainty, owner } = data
+  const [isCertain, isInVolume] = [certainty === 'certain', kind === 'image-volume']
+  const probably = isCertain ? '' : 'probably '
   const loss = `${probably}loses its data at ${where}: ${isInVolume ? 'its image declares an anonymous volume there' : 'it has no volume there'}`
   const text = `${entry.service.name} ${loss}`
-  const risk = isSeen
+  const risk = isCertain
     ? danger('data-deleted', entry, text)
     : warning(isInVolume ? 'image-volume' : 'no-volume', entry, text)
   const deletion = `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`
   const described = { ...risk, clause: isInVolume ? deletion : loss }
-  return [isSeen ? rateDeletion(described, owner, getsAcceptance || isServiceAccepted(entry.service)) : described]
+  return [isCertain ? rateDeletion(described, owner, getsAcceptance || acceptsDataLoss(entry.service)) : described]
 }
 
 /** A task that is meant to end leaves no data that the next one needs. */

@@ -28,7 +28,7 @@ export const RISK_COLOURS = {
   'no-address': 'red',
   /** An anonymous volume is deleted with its task, or the next task uses another volume or folder. */
   'data-deleted': 'red',
-  /** A well-known store looks for its data at another place than where its volume has it. */
+  /** A well-known store looks for its data at another place than where it is. */
   'data-misplaced': 'red',
   /** A well-known store gets a major version that can't read its data. */
   'data-unreadable': 'red',
@@ -62,8 +62,10 @@ export const RISK_COLOURS = {
   'tolerated-loss': 'yellow',
   /** The nodes that have a volume ignore its new options. */
   'old-options': 'yellow',
-  /** A volume gets another path in the container, and the program may not follow. */
-  'mount-moved': 'yellow',
+  /** A volume gets another path, a tag loses its version, or a return to the previous storage leaves the latest data. */
+  'may-miss-data': 'yellow',
+  /** The next task starts while the old one still writes to its data, if that one needs over a minute to stop. */
+  'slow-stop': 'yellow',
   /** Constraints that kept a service with its data or its host port allow more nodes afterwards. */
   untied: 'yellow',
   /** Only one node can run the service afterwards. */

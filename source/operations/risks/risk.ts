@@ -1,4 +1,4 @@
-import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
+import { ACCEPT_DATA_LOSS_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import type { ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { DataOwner } from '../../swarm/cluster/store-data.ts'
 import { type Consequence, describe, type RiskSubject, type Wording } from '../consequences/consequence.ts'
@@ -84,7 +84,7 @@ export const createClauseRisk = (
 export function rateStoreHarm(risk: Risk, isAccepted: boolean): Risk {
   if (!isAccepted) return { ...risk, harmsStore: true }
   const { text, fullText = text, clause = text } = risk
-  const accept = (words: string): string => `${words} (accepted by ${ACCEPT_RISK_LABEL})`
+  const accept = (words: string): string => `${words} (accepted by ${ACCEPT_DATA_LOSS_LABEL})`
   return { ...risk, kind: 'tolerated-loss', text: accept(text), fullText: accept(fullText), clause: accept(clause) }
 }
 

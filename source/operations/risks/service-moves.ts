@@ -1,5 +1,5 @@
 import { memoizePair } from '../../basics/memoize.ts'
-import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { runsImage } from '../../swarm/cluster/inventory.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
@@ -46,7 +46,7 @@ export function listPlannedMoves(plan: Plan, cluster: Cluster): readonly Service
       to: next.image === service.image ? listIds('to', 'after').slice(0, MAX_EXAMINED_NODES) : [],
       fallback: listOpenIds(service, update === undefined ? [...drained, ...from] : drained, cluster),
       keepsTask: shortage?.lowestRunning !== 0,
-      getsAcceptance: isServiceAccepted(next),
+      getsAcceptance: acceptsDataLoss(next),
     }
   })
 }

@@ -1,11 +1,10 @@
 import { memoizeLast } from '../../basics/memoize.ts'
-import { formatNames } from '../../basics/name-lists.ts'
 import { isLossAccepted } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { type Inventory, isPullFailing } from '../../swarm/cluster/inventory.ts'
 import { findTaskData } from '../../swarm/cluster/store-data.ts'
 import { LOGIN_SWITCH } from '../changes/image-resolution.ts'
-import { findInventoryRisks, isAboutData, isConfirmedByNodes } from '../risks/inventory-risks.ts'
+import { findInventoryRisks, isAboutData, isConfirmed } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
 import { listEvictionMoves, predictReplacement, type ServiceMove } from '../risks/service-moves.ts'
 import type { Outage } from './outage.ts'
@@ -28,8 +27,8 @@ export function listMovesOfOutages(outages: readonly Outage[], cluster: Cluster)
 }
 
 /**
- * Corrects simulated cases by the inventory, because the copy has neither images nor containers. A harm that the nodes
- * confirm becomes the effect on its service. The other risks become warnings, which don't change the result.
+ * Corrects simulated cases by the inventory, because the copy has neither images nor containers. A confirmed harm
+ * becomes the effect on its service. The other risks become warnings, which don't change the result.
  */
 export function addInventoryToCases(
   cases: readonly WhatIfCase[],
@@ -82,17 +81,14 @@ function describeHarm(risks: readonly Risk[], { service }: ClusterService, inven
   const cause = risks.find(({ kind }) => kind === 'may-stay-down')?.cause?.one
   if (cause !== undefined)
     return { effect: 'stays-down', after: 0, downMs: null, isCertain: false, cause, remedy: SHARE_IMAGE }
-  const data = risks.some(risk => isAboutData(risk) && isConfirmedByNodes(risk))
-    ? findTaskData(service, inventory)
-    : null
+  const data = risks.some(risk => isAboutData(risk) && isConfirmed(risk)) ? findTaskData(service, inventory) : null
   if (data === null) return null
-  const folders = formatNames(data.folders)
   return {
     effect: 'without-data',
     cause:
-      data.place === 'container'
-        ? `it has no volume at ${folders}`
-        : `its image keeps ${folders} in an anonymous volume`,
+      data.kind === 'container'
+        ? `it has no volume at ${data.target}`
+        : `its image keeps ${data.target} in an anonymous volume`,
     remedy: MOUNT_VOLUME,
   }
 }
@@ -117,5 +113,5 @@ const toWarning = (risk: Risk): CaseWarning => ({
 function chooseRemedy(risk: Risk): string {
   if (risk.kind === 'needs-login') return `Deploy and update private images with ${LOGIN_SWITCH}`
   if (risk.kind === 'no-volume') return MOUNT_VOLUME
-  return isConfirmedByNodes(risk) ? SHARE_IMAGE : 'Check the nodes with swarmtop what-if --measure'
+  return isConfirmed(risk) ? SHARE_IMAGE : 'Check the nodes with swarmtop what-if --measure'
 }

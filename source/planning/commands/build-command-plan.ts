@@ -4,7 +4,7 @@ import { formatJournalCommand } from '../../operations/commands/journal-command.
 import { isDeployCommand } from '../../operations/commands/plannable-command.ts'
 import type { ServiceUpdate } from '../../operations/consequences/service-update.ts'
 import { explainNextLoss } from '../../operations/consequences/tolerance.ts'
-import { explainKeptMounts } from '../../operations/data/changed-mounts.ts'
+import { explainChangedMounts } from '../../operations/data/changed-mounts.ts'
 import { explainNewPlacement } from '../../operations/data/new-placement.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import { findRisks } from '../../operations/risks/find-risks.ts'
@@ -144,7 +144,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     quorum: { before: plan.quorum.before, after: plan.quorum.after },
     isSettled,
     durationMs: isSettled ? plan.end.afterMs : copy.world.now,
-    unknowns: listUnknowns(services, { ...input, swarm, presumedFixed }).map(maskTextStrictly),
+    unknowns: listUnknowns(services, { ...input, swarm, cluster, presumedFixed }).map(maskTextStrictly),
     advice: [...findAdvice({ services, sentIds, stackServices, isWholeDeploy, swarm, cluster }), ...existingProblems],
     loweredLimits: listLoweredLimits(services, cluster),
     moves: listPlannedMoves(plan, cluster),
@@ -174,7 +174,7 @@ function findLaterRisks(writes: readonly Write[], run: CommandRun, cluster: Clus
     if (after === undefined) return explainRenamedService(entry, run, cluster)
     if (!changedServiceIds.has(id)) return explainNewPlacement(entry, entry.service, nodes, cluster)
     const next = readSpec(after.spec)
-    return [...explainKeptMounts(entry, next, cluster), ...explainNewPlacement(entry, next, nodes, cluster)]
+    return [...explainChangedMounts(entry, next, cluster), ...explainNewPlacement(entry, next, nodes, cluster)]
   })
 }
 

@@ -2,6 +2,8 @@ import { formatList } from '../../basics/name-lists.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { withTag } from '../../simulator/state/images.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { isPath } from '../../swarm/cluster/local-data.ts'
 import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { findKindInCopy } from '../service-kinds.ts'
@@ -11,6 +13,8 @@ import type { Write } from './writes.ts'
 /** `isSampled`: false if there was no time for other runs. */
 type UnknownsInput = {
   readonly swarm: Swarm
+  /** The swarm before the command. */
+  readonly cluster: Cluster
   readonly writes: readonly Write[]
   readonly isSampled: boolean
   readonly presumedFixed: readonly string[]
@@ -21,7 +25,7 @@ type Unknown = readonly [names: readonly string[], format: (list: string) => str
 /** Everything that the plan of these services can't predict, with what it presumes. */
 export function listUnknowns(
   services: readonly ServiceEffects[],
-  { swarm, writes, isSampled, presumedFixed }: UnknownsInput,
+  { swarm, cluster, writes, isSampled, presumedFixed }: UnknownsInput,
 ): readonly string[] {
   // A new service without moves has tasks that end by themselves.
   const started = services.filter(
@@ -34,6 +38,9 @@ export function listUnknowns(
   const containers = started.flatMap(({ after }) => after?.spec.TaskTemplate?.ContainerSpec ?? [])
   const images = renewed.map(({ spec }) => withTag(spec.TaskTemplate?.ContainerSpec?.Image ?? ''))
   const paths = containers.flatMap(({ Mounts }) => Mounts ?? []).filter(({ Type }) => Type === 'bind')
+  const leftPaths = services
+    .filter(({ risks }) => risks.some(({ kind }) => kind === 'data-left'))
+    .flatMap(({ id }) => cluster.serviceById.get(id)?.service.mounts.filter(isPath) ?? [])
   const newPorts = started.flatMap(({ before, after }) =>
     (after?.spec.EndpointSpec?.Ports ?? []).filter(
       port => !before?.spec.EndpointSpec?.Ports?.some(old => isSameSpec(old, port)),
@@ -55,6 +62,10 @@ export function listUnknowns(
     [secrets.map(({ name }) => name), list => `A secret's content. Swarm refuses the command if it differs: ${list}`],
     [configs.map(({ name }) => name), list => `A config's content. Swarm refuses the command if it differs: ${list}`],
     [paths.map(({ Source = '' }) => Source), list => `Whether the nodes have a path. Assumed to exist: ${list}`],
+    [
+      leftPaths.map(({ source }) => source),
+      list => `Whether the nodes share a path. Assumed local, unless the setting shared-paths has it: ${list}`,
+    ],
     [
       newPorts.flatMap(({ PublishedPort }) => (PublishedPort === undefined ? [] : String(PublishedPort))),
       list => `Whether other programs on the nodes use a port. Assumed free: ${list}`,

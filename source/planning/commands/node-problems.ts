@@ -47,7 +47,7 @@ const isInAdvice = ({ kind, cause }: Risk): boolean => kind === 'stays-down' && 
 /** Never an error, because only the effects on the copy decide the exit code. */
 const toProblem = ({ kind, text, fullText = text }: Risk): PlannedProblem => ({
   severity: 'warning',
-  kind: QUORUM_RISKS.includes(kind) ? 'quorum' : 'downtime',
+  kind: QUORUM_RISKS.includes(kind) ? 'quorum' : kind === 'slow-stop' ? 'data' : 'downtime',
   text: fullText,
   risk: { kind },
 })

@@ -1,13 +1,13 @@
 /* A service that is renamed in a stack file is removed and created. Only its volumes and paths connect the two. */
 
-import { explainKeptMounts } from '../../operations/data/changed-mounts.ts'
+import { explainChangedMounts } from '../../operations/data/changed-mounts.ts'
 import { explainTaskFolder } from '../../operations/data/explain-data-loss.ts'
 import { findDataOfService } from '../../operations/data/service-data.ts'
 import { isWritten } from '../../operations/data/shared-writes.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
-import { isServiceAccepted } from '../../swarm/cluster/accepted-risk.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findStoreData } from '../../swarm/cluster/store-data.ts'
+import { findDataFolder } from '../../swarm/cluster/store-data.ts'
 import { isSameRepository } from '../../swarm/rules/images.ts'
 import { isJob, type Service } from '../../swarm/snapshot/service.ts'
 import { readStoredService } from '../service-kinds.ts'
@@ -29,9 +29,9 @@ export function findRenamedService({ service }: ClusterService, { copy, before }
 export function explainRenamedService(entry: ClusterService, run: CommandRun, cluster: Cluster): readonly Risk[] {
   const next = findRenamedService(entry, run)
   if (next === null) return []
-  const data = findStoreData(next)?.isPerTask ? findDataOfService(entry, cluster) : null
+  const data = findDataFolder(next)?.isPerTask ? findDataOfService(entry, cluster) : null
   return [
-    ...explainKeptMounts(entry, next, cluster),
-    ...(data === null ? [] : explainTaskFolder({ ...data, isAccepted: data.isAccepted || isServiceAccepted(next) })),
+    ...explainChangedMounts(entry, next, cluster),
+    ...(data === null ? [] : explainTaskFolder({ ...data, isAccepted: data.isAccepted || acceptsDataLoss(next) })),
   ].map(risk => ({ ...risk, subjects: [{ id: next.id, name: next.name }] }))
 }

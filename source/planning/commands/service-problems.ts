@@ -4,9 +4,9 @@ import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { PlannedProblem } from '../../operations/commands/command-plan.ts'
 import { explainRollbackOfRun } from '../../operations/consequences/task-replacement.ts'
-import { explainDroppedMounts } from '../../operations/data/changed-mounts.ts'
+import { explainUnusedData, listPlaceNames } from '../../operations/data/explain-data-loss.ts'
 import { explainEmptiedNodes } from '../../operations/data/explain-planned-data.ts'
-import { findDataOfService } from '../../operations/data/service-data.ts'
+import { findDataOfService, selectKeptData } from '../../operations/data/service-data.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
 import type { RiskKind } from '../../operations/risks/risk-kinds.ts'
@@ -76,8 +76,8 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ...describe(['long-outage', 'outage'], formatOutage),
     ...findRepeatedFailure(effects, context.run),
     ...describe(['loses-rollback'], () => warning('update', "a rollback can't return to the earlier spec afterwards")),
-    ...describe(['data-unreadable', 'data-misplaced', 'mount-moved', 'data-deleted'], formatDataRisk),
-    ...describe(['shared-writes', 'tolerated-loss'], formatDataRisk),
+    ...describe(['data-unreadable', 'data-misplaced', 'data-abandoned', 'data-deleted'], formatDataRisk),
+    ...describe(['shared-writes', 'tolerated-loss', 'may-miss-data', 'slow-stop'], formatDataRisk),
     ...describe(['old-options'], warnOf('update')),
     ...describeRisks(listDataRisks(effects, context), formatDataRisk).slice(0, 1),
     ...describe(['port-moves'], risk => (risk.weight === 'info' ? null : warning('port', clauseOf(risk)))),
@@ -259,12 +259,14 @@ function listDataRisks({ id, after, moves, risks }: ServiceEffects, { run, clust
     .filter(({ kind }) => kind === 'data-left')
     .toSorted((one, other) => Number(other.isCertain === true) - Number(one.isCertain === true))
   if (entry === undefined || data === null) return left
-  const successor = after === undefined ? findRenamedService(entry, run) : null
+  if (after !== undefined)
+    return [...left, ...explainEmptiedNodes(selectKeptData(data, readSpec(after.spec), cluster), moves)]
+  const successor = findRenamedService(entry, run)
   const hasData = ({ node }: ClusterNode): boolean => data.nodes.some(({ nodeId }) => nodeId === node.id)
-  if (successor !== null && findAllowedNodes(successor, cluster.nodes).every(hasData))
-    return explainDroppedMounts(entry, successor.mounts, cluster)
-  const mounts = after === undefined ? [] : readSpec(after.spec).mounts
-  return [...explainDroppedMounts(entry, mounts, cluster), ...left, ...explainEmptiedNodes(data, moves)]
+  if (successor !== null && findAllowedNodes(successor, cluster.nodes).every(hasData)) return []
+  const present = data.nodes.flatMap(({ name, tasks }) => (tasks > 0 ? name : []))
+  const names = present.length > 0 ? present : listPlaceNames(data)
+  return explainUnusedData('data-abandoned', data, data.persistentMounts, names)
 }
 
 /**

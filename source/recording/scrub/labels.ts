@@ -2,7 +2,7 @@ import { isTrueInGo } from '../../basics/amounts.ts'
 import { parseTime } from '../../basics/durations.ts'
 import { LOCK_LABEL } from '../../operations/maintenance/lock.ts'
 import { COPY_LABEL } from '../../swarm/api/simulation.ts'
-import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
+import { ACCEPT_DATA_LOSS_LABEL, ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import { ZONE_LABELS } from '../../swarm/cluster/quorum.ts'
 import { CRON_LABEL, KEEPS_RUNNING_LABEL, PROXY_LABEL } from '../../swarm/cluster/service-kind.ts'
 import { REPLICAS_LABEL, readKeptReplicas } from '../../swarm/cluster/stacks.ts'
@@ -22,6 +22,7 @@ const KNOWN_LABELS: ReadonlySet<string> = new Set([
   STACK_LABEL,
   LOCK_LABEL,
   ACCEPT_RISK_LABEL,
+  ACCEPT_DATA_LOSS_LABEL,
   KEEPS_RUNNING_LABEL,
   REPLICAS_LABEL,
   CRON_LABEL,

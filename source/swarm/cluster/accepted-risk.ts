@@ -2,11 +2,17 @@ import { getField } from '../../basics/objects.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 
-/** `true` on a service or a node. */
+/** `true` on a service or a node accepts the effects in what-if, and a volume that is left on another node. */
 export const ACCEPT_RISK_LABEL = 'swarmtop.accept-risk'
 
-export const readAcceptance = (labels: Readonly<Record<string, string>>): string =>
-  getField(labels, ACCEPT_RISK_LABEL)?.toLowerCase() ?? 'false'
+/** `true` on a service accepts a harm to its database. */
+export const ACCEPT_DATA_LOSS_LABEL = 'swarmtop.accept-data-loss'
+
+export const readAcceptance = (labels: Readonly<Record<string, string>>, label = ACCEPT_RISK_LABEL): string =>
+  getField(labels, label)?.toLowerCase() ?? 'false'
+
+export const acceptsDataLoss = ({ labels }: Pick<Service, 'labels'>): boolean =>
+  readAcceptance(labels, ACCEPT_DATA_LOSS_LABEL) === 'true'
 
 export const isServiceAccepted = ({ labels }: Pick<Service, 'labels'>): boolean => readAcceptance(labels) === 'true'
 

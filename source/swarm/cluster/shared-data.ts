@@ -4,7 +4,7 @@ import { posix } from 'node:path'
 import { memoize } from '../../basics/memoize.ts'
 import type { Mount } from '../snapshot/mount.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
-import { findStoreData } from './store-data.ts'
+import { findDataFolder } from './store-data.ts'
 import { fillMountSource, isPersistent } from './task-volumes.ts'
 
 export type SharedData = {
@@ -43,9 +43,9 @@ type Writer = Pick<SharedData, 'place' | 'mount'> & { readonly service: Service 
 
 /** `null` unless the service runs a store with its data in a volume or path that another service can have too. */
 const findWriter = memoize((service: Service): Writer | null => {
-  const data = findStoreData(service)
-  if (!data?.isServer || data.isPerTask || data.mounted === null) return null
-  const { mount, pathInSource } = data.mounted
+  const data = findDataFolder(service)
+  if (!data?.isServer || data.isPerTask || data.storage.kind !== 'mount') return null
+  const { mount, pathInSource } = data.storage
   const isStopped = service.mode.kind === 'replicated' && service.mode.replicas === 0
   if (isJob(service) || isStopped || mount.isReadOnly || !(isPersistent(mount) || isOnSharedStorage(mount))) return null
   const fill = (source: string): string =>

@@ -19,6 +19,18 @@ export function listVolumesWithOtherOptions(service: Service, next: Service): re
   )
 }
 
+/**
+ * Identifies the files behind a volume or path: volumes with different names can have the same device. The first of the
+ * `versions` that has a volume decides its options.
+ */
+export function locateSource(source: string, versions: readonly Service[]): string {
+  const options = versions.map(readVolumeOptions).find(byName => byName.has(source))
+  const { device = '', o = '' } = options?.get(source) ?? {}
+  return device === '' ? source.replace(FOLDER_OF_VOLUME, '$1') : findServer(o, device) + findPath(device)
+}
+
+const FOLDER_OF_VOLUME = /^\/.*\/volumes\/([^/]+)\/_data\b/
+
 /** `value`: the path or the address that the node has used. Untrusted text. */
 export type OldVolume = { readonly name: string; readonly value: string }
 

@@ -1,8 +1,9 @@
-import { repositoryOf } from './images.ts'
+import { repositoryOf, toFamiliarName } from './images.ts'
 
 /** A well-known program that stores data. */
 export type Store = {
   readonly names: readonly string[]
+  /** Selects this row among those with the same names. */
   readonly tag?: RegExp
   /** It keeps its data here by default. */
   readonly folder: string
@@ -40,12 +41,17 @@ const MINIO_DRIVE = new RegExp(
   'gm',
 )
 
+/** The version of PostgreSQL follows `pg`, as in `:2.17.2-pg16`. Otherwise it begins the tag. */
+const matchPostgresTag = (version: string): RegExp => new RegExp(String.raw`(?:^:(?!.*\bpg\d)|\bpg)(${version})(?!\d)`)
+
 /** Source: docker-library/postgres docker-entrypoint.sh. From version 18, it also refuses old data in another folder. */
 const POSTGRES = {
-  names: ['postgres', 'postgis'],
-  setting: matchVariable('PGDATA'),
-  majorVersion: /^:(9\.\d|[12]\d)(?!\d)/,
+  names: ['postgres', 'postgis', 'pgvector', 'timescaledb'],
+  setting: new RegExp(`(?:^PGDATA=|(?<!\\S)-D ?|data_directory=)${PATH}`, 'gm'),
+  majorVersion: matchPostgresTag(String.raw`9\.\d|[12]\d`),
 }
+
+const POSTGRES_PARENT = '/var/lib/postgresql'
 
 /** Source: prometheus/prometheus Dockerfile, cmd/prometheus/main.go */
 const PROMETHEUS: Store = {
@@ -83,8 +89,8 @@ function findRabbitFolder(variables: readonly string[], hostname: string): strin
  * value, such as caches.
  */
 const STORES_WITH_VOLUME: readonly Store[] = [
-  { ...POSTGRES, tag: /:(?:9|1[0-7])\b/, folder: '/var/lib/postgresql/data' },
-  { ...POSTGRES, folder: '/var/lib/postgresql', needsWholeFolder: true },
+  { ...POSTGRES, tag: matchPostgresTag('1[89]|2\\d'), folder: POSTGRES_PARENT, needsWholeFolder: true },
+  { ...POSTGRES, tag: matchPostgresTag('9|1[0-7]'), folder: `${POSTGRES_PARENT}/data` },
   {
     names: ['mysql', 'mariadb'],
     servers: ['mysqld', 'mariadbd'],
@@ -127,22 +133,36 @@ const OTHER_STORES: readonly Store[] = [
 
 export const DATA_FOLDERS: readonly string[] = [...new Set(STORES_WITH_VOLUME.map(({ folder }) => folder))]
 
-/** Judges by the name of the image. Bitnami's images have other folders. */
-export function guessStore(image: string): Store | null {
+/**
+ * Judges by the name of the image. Bitnami's images have other folders. For a tag such as `latest`, the `targets` of the
+ * mounts choose between the versions of a store.
+ */
+export function guessStore(image: string, targets: readonly string[] = []): Store | null {
   const [name = '', owner = ''] = repositoryOf(image).split('/').toReversed()
   if (owner.startsWith('bitnami')) return null
   const named = [...OTHER_STORES, ...STORES_WITH_VOLUME].filter(
     ({ names }) => names.includes(name) || names.includes(`${owner}/${name}`),
   )
-  return named.find(({ tag }) => tag?.test(readTag(image)) ?? true) ?? null
+  const isMounted = ({ folder }: Store): boolean => targets.includes(folder) || targets.includes(`${folder}/`)
+  return named.find(store => hasKnownFolder(store, image)) ?? named.find(isMounted) ?? named[0] ?? null
 }
 
 /** `:15-alpine`, or `''`. */
 const readTag = (image: string): string => image.slice(repositoryOf(image).length).split('@', 1)[0] ?? ''
 
-/** `null` if the tag has no version, or if the store reads the data of other versions. */
+/** False if the folder depends on the version, and the tag has none. */
+export const hasKnownFolder = ({ tag }: Store, image: string): boolean => tag?.test(readTag(image)) ?? true
+
+/** `null` if the tag has no version. */
 export const findMajorVersion = (image: string): string | null =>
-  guessStore(image)?.majorVersion?.exec(readTag(image))?.[1] ?? null
+  (guessStore(image)?.majorVersion ?? /^:v?(\d+)/).exec(readTag(image))?.[1] ?? null
+
+/** Whether the image is from Docker Hub's `library`, with a version in its tag. Other images may set their own folders. */
+export const isOfficialDatabase = (image: string): boolean =>
+  OFFICIAL_DATABASE.test(toFamiliarName(repositoryOf(image))) && findMajorVersion(image) !== null
+
+/** Without Redis, because a cache often has no volume on purpose. */
+const OFFICIAL_DATABASE = /^(?:postgres|mysql|mariadb|mongo|neo4j|rabbitmq|cassandra|couchdb|elasticsearch)$/
 
 /** The volume that an image probably declares. */
 export function guessDataFolder(image: string): string | null {
@@ -158,15 +178,10 @@ export const listStoresAt = (folder: string): readonly Store[] =>
  * Since version 18, PostgreSQL keeps its data in a folder for the major version. Without a version in the tag, the
  * `targets` of its mounts may show it.
  */
-export function findDefaultDataPath({ folder }: Store, image: string, targets: readonly string[] = []): string {
-  const [, major] = MAJOR_IN_TAG.exec(readTag(image)) ?? MAJOR_IN_PATH.exec(targets.join('\n')) ?? []
-  return folder === '/var/lib/postgresql' && major !== undefined ? `${folder}/${major}/docker` : folder
+export function findDefaultDataPath({ folder }: Store, image: string, targets: readonly string[]): string {
+  if (folder !== POSTGRES_PARENT) return folder
+  const major = findMajorVersion(image) ?? MAJOR_IN_PATH.exec(targets.join('\n'))?.[1] ?? '<version>'
+  return `${folder}/${major}/docker`
 }
 
-/** A custom image may have other numbers in its tag, such as a date. */
-const MAJOR_IN_TAG = /^:(1[89]|[2-9]\d)\b/
 const MAJOR_IN_PATH = /^\/var\/lib\/postgresql\/(\d+)/m
-
-/** A tag such as `latest` may stand for a PostgreSQL before version 18, which has another folder. */
-export const hasKnownFolder = ({ folder }: Store, image: string): boolean =>
-  folder !== '/var/lib/postgresql' || MAJOR_IN_TAG.test(readTag(image))

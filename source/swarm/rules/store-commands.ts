@@ -41,9 +41,10 @@ function listWordsFromProgram(step: string): readonly string[] {
 const BEFORE_PROGRAM = /^(?:(?:\S*\/)?(?:ba|a)?sh|-\w+|pipefail|while|until|if|then|else|do|exec|!|\{|\w+=.*)$/
 /** The usual company of a client in a backup script. */
 const TOOL =
-  /^(?:done|fi|for|set|export|trap|exit|wait|test|\[|true|sleep|echo|date|cd|ls|cat|tee|tail|find|mkdir|mv|rm|tar|gzip|xz|zstd)$/
+  /^(?:done|fi|for|set|export|trap|exit|wait|test|\[|true|sleep|echo|date|cd|ls|cat|tee|tail|find|mkdir|mv|rm|tar|gzip|xz|zstd|gpg|apk|apt-get|curl|aws|mc|rclone|restic)$/
+/** `mongos` only routes requests. */
 const CLIENT =
-  /^(?:pg_dump(?:all)?|pg_restore|pg_isready|psql|mysql(?:dump)?|mariadb(?:-dump)?|mongo(?:dump|restore|sh)|(?:redis|valkey)-cli)$/
+  /^(?:pg_dump(?:all)?|pg_restore|pg_isready|psql|mysql(?:dump)?|mariadb(?:-dump)?|mongo(?:dump|restore|sh|s)|(?:redis|valkey)-cli)$/
 
 /** Whether the words start Redis or Valkey without persistence. Their entrypoints also take the options alone. */
 function isCacheServer(words: readonly string[]): boolean {

@@ -248,7 +248,7 @@ test('a task that moves as it gets its first volume leaves no data', () => {
 })
 
 describe('a store whose image declares no volume', () => {
-  const withSearch = settings => panelSwarm({ search: { image: 'elasticsearch:8.17.0', ...settings } })
+  const withSearch = settings => panelSwarm({ search: { image: 'elastic/elasticsearch:8.17.0', ...settings } })
 
   for (const [path, isSuspected] of [
     ['', true],

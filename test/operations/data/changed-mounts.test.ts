@@ -24,7 +24,7 @@ function swarmWith(container) {
 const edit = (swarm, change) => editService(swarm, 'db', task => Object.assign(task.ContainerSpec, change))
 const ask = (swarm, action) =>
   askWithPlan(swarm, action)
-    .risks.filter(({ kind }) => /^data-|^mount-moved$/.test(kind))
+    .risks.filter(({ kind }) => /^data-|^may-miss-data$/.test(kind))
     .map(risk => `${colourOf(risk)} ${risk.text}`)
     .join('\n')
 
@@ -54,12 +54,32 @@ describe('an update that keeps a volume', () => {
     ],
     ['moves PGDATA with it', at(DATA), { ...at('/pg'), Env: ['PGDATA=/pg'] }, ''],
     ['adds a slash to its path', at(DATA), at(`${DATA}/`), ''],
-    ['changes only the tag', at(DATA), { Image: 'postgres:alpine' }, ''],
+    ['changes only the tag', at(DATA), { Image: 'postgres:15.9-alpine' }, ''],
+    ['pins the version', { ...at(PARENT), Image: 'postgres:latest' }, { Image: 'postgres:18' }, ''],
+    [
+      'has a tag without a version',
+      at(DATA),
+      { Image: 'postgres:alpine' },
+      'yellow db may not read its data in db: the files are from version 15, and the new tag has no version',
+    ],
+    [
+      'does so from PostgreSQL 18',
+      { ...at(PARENT), Image: 'postgres:18' },
+      { Image: 'postgres:latest' },
+      'yellow db may not read its data in db: the files are from version 18, and the new tag has no version',
+    ],
+    ['does so for MariaDB', { ...at('/var/lib/mysql'), Image: 'mariadb:11' }, { Image: 'mariadb:lts' }, ''],
+    [
+      'removes the PGDATA that named it',
+      { ...at(`${DATA}/pgdata`), Env: [`PGDATA=${DATA}/pgdata`] },
+      { Env: [] },
+      `red db starts without its data: it reads ${DATA}, but the data in db is then at ${DATA}/pgdata`,
+    ],
     [
       'moves it for a PostgreSQL without a version',
       { ...at(DATA), Image: 'postgres:latest' },
       at(PARENT),
-      `yellow db may not find its data: db moves from ${DATA} to ${PARENT}`,
+      MISPLACED.replace(DATA, `${PARENT}/<version>/docker`),
     ],
     ['moves it to the folder of PostgreSQL 18', { ...at(DATA), Image: 'postgres:18' }, at(PARENT), ''],
     ['moves it to the data of a database', at(PARENT), at(DATA), ''],
@@ -112,7 +132,7 @@ for (const [what, first, second, expected] of [
 
 for (const [source, expected] of [
   ['db-1', ''],
-  ['db', 'red db: its volume db-1 stays on node1'],
+  ['db', 'red db starts without its data: it no longer mounts db-1'],
 ])
   test(`db-{{.Task.Slot}} becomes ${source}`, () => {
     const swarm = swarmWith(at(DATA, { Source: 'db-{{.Task.Slot}}' }))

@@ -18,8 +18,8 @@ import { askWithPlan, readCluster } from '../risks/play-confirmation.ts'
 const [PARENT, DATA, RABBIT] = ['/var/lib/postgresql', '/var/lib/postgresql/data', '/var/lib/rabbitmq']
 const at = (Target, more = {}) => ({ Mounts: [{ Type: 'volume', Source: 'data', Target, ...more }] })
 const NFS = { VolumeOptions: { DriverConfig: { Options: { type: 'nfs', o: 'addr=nas', device: ':/data' } } } }
-const ACCEPTED = { 'swarmtop.accept-risk': 'true' }
-const HINT = 'label the service swarmtop.accept-risk=true'
+const ACCEPTED = { 'swarmtop.accept-data-loss': 'true' }
+const HINT = 'label the service swarmtop.accept-data-loss=true'
 
 const specOf = (name, container, options) => withContainer(container)(serviceSpec(name, options))
 
@@ -78,6 +78,10 @@ describe('another version of a database', () => {
     ['postgres:17', at(DATA), 'postgres:18beta1', unreadable(17, 18)],
     ['postgres:18', at(PARENT), 'postgres:19', unreadable(18, 19)],
     ['postgres:16', { ...at('/pg'), Env: ['PGDATA=/pg/db'] }, 'postgis/postgis:17-3.5', unreadable(16, 17)],
+    ['pgvector/pgvector:pg16', at(DATA), 'pgvector/pgvector:0.8.0-pg17', unreadable(16, 17)],
+    ['timescale/timescaledb:2.17.2-pg16', at(DATA), 'timescale/timescaledb:2.17.2-pg17', unreadable(16, 17)],
+    ['timescale/timescaledb:2.17.2-pg16', at(DATA), 'timescale/timescaledb:2.18.0-pg16-oss', ''],
+    ['postgres:16', at(DATA), 'pgvector/pgvector:pg16', ''],
     ['postgis/postgis:16-3.4', at(DATA), 'postgis/postgis:16-3.5', ''],
     ['postgres:16.3', at(DATA), 'postgres:16.4-alpine', ''],
     ['postgres:16', at(DATA), 'postgres:alpine3.20', ''],
@@ -157,12 +161,15 @@ describe('another version of a database', () => {
   })
 
   test('is a warning with the label, before or after the change', () => {
-    const expected = `${unreadable(16, 17).replace('red', 'yellow')} (accepted by swarmtop.accept-risk)`
+    const expected = `${unreadable(16, 17).replace('red', 'yellow')} (accepted by swarmtop.accept-data-loss)`
     const upgrade = Labels => spec => ({ ...withContainer({ Image: 'postgres:17' })(spec), Labels })
     assertChange(swarmWith(POSTGRES), upgrade(ACCEPTED), expected)
     assertChange(swarmWith(POSTGRES, { Labels: ACCEPTED }), upgrade({}), expected)
-    assertChange(swarmWith(POSTGRES), upgrade({ 'swarmtop.accept-risk': 'false' }), unreadable(16, 17))
+    assertChange(swarmWith(POSTGRES), upgrade({ 'swarmtop.accept-data-loss': 'false' }), unreadable(16, 17))
   })
+
+  test('is not accepted by the label of what-if', () =>
+    assertImage(swarmWith(POSTGRES, { Labels: { 'swarmtop.accept-risk': 'true' } }), 'postgres:17', unreadable(16, 17)))
 })
 
 describe('RabbitMQ', () => {
@@ -233,7 +240,7 @@ describe('RabbitMQ', () => {
 
   test('is a warning if the change adds the label', () => {
     const swarm = swarmWith(BROKER)
-    const expected = `${emptyIn(swarm).replace('red', 'yellow')} (accepted by swarmtop.accept-risk)`
+    const expected = `${emptyIn(swarm).replace('red', 'yellow')} (accepted by swarmtop.accept-data-loss)`
     assertChange(swarm, spec => ({ ...force(spec), Labels: ACCEPTED }), expected)
   })
 })
@@ -270,7 +277,10 @@ describe('a deletion', () => {
     [{ Image: 'prom/prometheus', Args: ['--agent'] }, ['/prometheus'], '✗', 'changes'],
     [{ Image: 'minio/minio', Args: ['server', '/data'] }, ['/data'], '✗', 'harmful'],
     [{ Image: 'postgres:16', Mounts: [anonymous(DATA)] }, null, '✗', 'harmful'],
-    [{ Image: 'postgres:16' }, null, '!', 'changes'],
+    [{ Image: 'postgres:16' }, null, '✗', 'harmful'],
+    [{ Image: 'postgres:alpine' }, null, '!', 'changes'],
+    [{ Image: 'postgres:16' }, null, '!', 'changes', ACCEPTED],
+    [{ Image: 'postgres:16' }, null, '✗', 'harmful', { 'swarmtop.accept-risk': 'true' }],
     [{ Image: 'postgres:16' }, [DATA], '!', 'changes', ACCEPTED],
     [{ Image: 'redis:8' }, ['/data'], '!', 'changes'],
     [{ Image: 'valkey/valkey:8', Mounts: [anonymous('/data')] }, null, '!', 'changes'],

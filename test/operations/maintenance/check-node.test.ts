@@ -5,10 +5,12 @@ import { applyMaintenanceCommand } from '../../../source/operations/maintenance/
 import { checkQuorumWithoutNode } from '../../../source/operations/maintenance/check-node.ts'
 import { changeMaintainedNode, proposeMaintenance } from '../../../source/operations/maintenance/maintenance.ts'
 import { decideNextAction } from '../../../source/operations/maintenance/next-action.ts'
+import { findRisks } from '../../../source/operations/risks/find-risks.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
 import { apiManager, apiNode, apiService, apiTasks, nodeIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 import { onNode } from '../../helpers/builders/operation.ts'
+import { withTemplate } from '../../helpers/builders/placement.ts'
 import { move, planOf } from '../../helpers/builders/plan.ts'
 import {
   BY,
@@ -114,6 +116,17 @@ describe('the checks', () => {
       checks(['w1'], cluster, { nodePlan: { nodeId: nodeIdOf('w1'), plan } }),
       'held db starts empty on w2: the data stays on w1 (dbdata) [data]',
     )
+  })
+
+  test('pass if a task may stop slowly on shared storage', () => {
+    const Mounts = [
+      { Type: 'volume', Source: 'db', Target: '/data', VolumeOptions: { DriverConfig: { Name: 'ceph' } } },
+    ]
+    const ContainerSpec = { Image: 'shop/db:1', Mounts, StopGracePeriod: 180e9 }
+    const services = [withTemplate(apiService({ name: 'db' }), { ContainerSpec })]
+    const cluster = withW1({}, { services, tasks: apiTasks('db', ['w1']) })
+    assert.ok(findRisks([onNode('drain', 'w1')], cluster).some(({ kind }) => kind === 'slow-stop'))
+    assert.equal(checks(['w1'], cluster), 'w1 draining')
   })
 
   test('wait while an update is running', () => {

@@ -139,10 +139,10 @@ describe('the risks of a change', () => {
     })
   }
 
-  test('include a guess from the image if the tasks are replaced or moved', () => {
-    const hasGuess = proposal => guard(noVolume, [proposal]).join().includes('-volume db')
+  test('include the volume of the image if the tasks are replaced or moved', () => {
+    const losesData = proposal => guard(noVolume, [proposal]).join().includes('data-deleted db')
     const [kept, replaced] = ['kept', 'replaced'].map(tasks => proposeUpdate(noVolume, 'db', tasks))
-    assert.deepEqual([kept, replaced, drain(noVolume), pause].map(hasGuess), [false, true, true, false])
+    assert.deepEqual([kept, replaced, drain(noVolume), pause].map(losesData), [false, true, true, false])
   })
 
   test('do not repeat a risk of the effect, but add those of other kinds and services', () => {

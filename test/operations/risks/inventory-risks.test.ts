@@ -200,12 +200,28 @@ describe('a volume that the image declares', () => {
     ['redis:8', [at('/data', readOnly(volume('db')))], ['/data'], []],
     ['postgres:17.4', [at(OLD)], null, []],
     ['postgres:17.4', [at(`${OLD}/pgdata`)], [OLD], []],
-    ['postgres:17.4', [at('/var/lib/postgresql')], null, ['warning image-volume']],
+    ['postgres:17.4', [at(NEW)], null, ['danger data-deleted']],
+    ['postgres:17.4', [at(`${OLD}/backups`)], null, ['warning image-volume']],
+    ['postgres:17.4', [at('/pg'), at('/etc/postgresql', readOnly(bind('/srv')))], null, ['warning image-volume']],
+    [
+      'postgres:17.4',
+      [at('/dev/shm', { Type: 'tmpfs' }), at('/a.conf', bind('/a.conf'))],
+      null,
+      ['danger data-deleted'],
+    ],
+    [`docker.io/library/mysql:8.4.1${DIGEST}`, [], null, ['danger data-deleted']],
+    ['mysql:8.4.1', [], [], ['danger data-deleted']],
+    ['mysql:lts', [], null, ['warning image-volume']],
+    ['shop/mysql:8', [], null, ['warning image-volume']],
+    ['opensearch:2', [], null, ['warning no-volume']],
+    ['mysql:8', [at('/var/lib/mysql/data')], null, ['warning image-volume']],
+    ['pgvector/pgvector:pg17', [at(NEW)], null, ['warning image-volume']],
+    ['timescale/timescaledb:2.23.0-pg18', [at(NEW)], null, []],
     ['postgres:18', [at(NEW)], null, []],
     ['postgres:18', [at(`${NEW}/18`)], [NEW], []],
     ['postgres:18', [at(`${NEW}/18/docker`)], [NEW], []],
     ['postgres:18', [at(`${NEW}/18/data`)], [NEW], ['danger data-deleted']],
-    ['postgres:18', [at(`${NEW}/18/data`)], null, ['warning image-volume']],
+    ['postgres:18', [at(`${NEW}/18/data`)], null, ['danger data-deleted']],
     ['postgres:18', [at(`${NEW}/18/docker/pg_wal`)], [NEW], ['danger data-deleted']],
     ['postgres:19', [at(`${NEW}/18/docker`)], [NEW], ['danger data-deleted']],
     ['postgres:18', [at(OLD)], [NEW], ['danger data-deleted']],
@@ -258,7 +274,7 @@ describe('a volume that the image declares', () => {
     ['minio/minio', 'server --certs-dir /certs /data', '/certs', '/data', '/data: its image declares'],
     ['minio/minio', 'server /export', '/backups', '/data', '/export: it has no volume there'],
     ['prom/prometheus', '--storage.tsdb.path=/data', '/data', '/prometheus', null],
-    ['prom/prometheus', '--config.file=/etc/prom/a.yml', '/etc/prom', '/prometheus', '/prometheus/data: its image'],
+    ['prom/prometheus', '--config.file=/etc/prom/a.yml', '/etc/prom', '/prometheus', '/prometheus: its image'],
     ['prom/prometheus', '--storage.tsdb.path=db', '/prometheus/db', '/prometheus', null],
     ['redis:7', 'redis-server --dir /store', '/store', '/data', null],
     ['redis:7', 'redis-server /etc/redis/redis.conf', '/etc/redis', '/data', '/data: its image declares'],
@@ -268,6 +284,10 @@ describe('a volume that the image declares', () => {
     ['mysql:8', '--datadir=/var/lib/mysql/data', '/var/lib/mysql/data', '/var/lib/mysql', null],
     ['postgres:18', `PGDATA=${NEW}/18/data`, `${NEW}/18/data`, NEW, null],
     ['postgres:18', `postgres -D ${NEW}/own`, `${NEW}/own`, NEW, null],
+    ['postgres:17', 'postgres -c data_directory=/pg', '/pg', OLD, null],
+    ['cassandra:5', 'JVM_OPTS=-Dcassandra.storagedir=/db', '/db', '/var/lib/cassandra', null],
+    ['mongo:7', 'mongos --configdb rs/config:27019', '/srv', '/data/db', null],
+    ['postgres:17', 'sh -c pg_dump shop | gzip | aws s3 cp - s3://dumps/shop', '/srv', OLD, null],
     ['postgres:18', 'TZ=UTC', `${NEW}/18/data`, NEW, `${NEW}/18/docker: its image declares`],
     ['shop/timescale:1', 'PGDATA=/pg', '/pg', OLD, null],
     ['postgres:17', 'PGDATA=/pg', '/docker-entrypoint-initdb.d', OLD, '/pg: it has no volume there'],
@@ -286,16 +306,24 @@ describe('a volume that the image declares', () => {
       assert.match(notes.join(), expected === null ? /^$/ : new RegExp(`^danger db loses its data at ${expected}`))
     })
 
-  test('PostgreSQL has its data where PGDATA points', () => {
-    const judgeWith = path => {
-      const ContainerSpec = { Image: 'postgres:17', Env: [`PGDATA=${path}`], Mounts: [at('/pgdata')] }
+  const [PROOF, GUESS] = [['danger data-deleted'], ['warning image-volume']]
+
+  for (const [what, container, expected, LeftOut] of [
+    ['PGDATA in a mount', { Env: ['PGDATA=/db/17'] }, []],
+    ['PGDATA beside a mount', { Env: [`PGDATA=${OLD}/pgdata`] }, PROOF],
+    ['a secret', { Env: ['POSTGRES_PASSWORD_FILE=/run/secrets/pg'], Secrets: [{ File: { Name: 'pg' } }] }, PROOF],
+    ['a config in its options', { Args: ['-c', 'config_file=/own'], Configs: [{ File: { Name: '/own' } }] }, GUESS],
+    ['an option that names the mount', { Image: 'mongo:7', Args: ['--config', '/db/options'] }, GUESS],
+    ['a script', { Command: ['/start.sh'] }, GUESS],
+    ['the variables of a recording', {}, GUESS, { 'ContainerSpec.Env': 1 }],
+  ])
+    test(`without a look at its node, a database with ${what}: ${expected[0] ?? 'no risk'}`, () => {
+      const ContainerSpec = { Image: 'postgres:17', Mounts: [at('/db')], ...container }
       const cluster = clusterOf({
         nodes: [apiNode({ name: 'w1' }), apiNode({ name: 'w2' })],
-        services: [withTemplate(apiService({ name: 'db' }), { ContainerSpec })],
-        tasks: [apiTask({ service: 'db', slot: 1, node: 'w1', image: 'postgres:17' })],
+        services: [withTemplate(apiService({ name: 'db' }), { ContainerSpec, LeftOut })],
+        tasks: [apiTask({ service: 'db', slot: 1, node: 'w1', image: ContainerSpec.Image })],
       })
-      return judge(drainMoves(cluster), cluster, NO_INVENTORY)
-    }
-    assert.deepEqual([judgeWith('/pgdata/17'), judgeWith(`${OLD}/pgdata`)], [[], ['warning image-volume']])
-  })
+      assert.deepEqual(judge(drainMoves(cluster), cluster, NO_INVENTORY), expected)
+    })
 })

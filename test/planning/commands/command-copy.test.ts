@@ -182,7 +182,12 @@ describe('data that stays behind is a risk of its service', () => {
       )
       assert.deepEqual(
         risks.map(({ weight, text }) => [weight, text]),
-        [['danger', 'db: its volume data stays on node4']],
+        [
+          [
+            'danger',
+            name === 'a dropped mount' ? 'db: no longer uses the data in data' : 'db: its volume data stays on node4',
+          ],
+        ],
       )
     })
   }

@@ -216,3 +216,11 @@ test('a scheduler keeps its service if the label has the value 1', () => {
   const [service] = readingIn(scrubbed(recordedWhole(apiReading({ services })))).services
   assert.equal(service.Spec.Labels['swarm.cronjob.enable'], '1')
 })
+
+test('a recording and its scrubbed copy keep the labels that accept a risk', () => {
+  const labels = { 'swarmtop.accept-risk': 'true', 'swarmtop.accept-data-loss': 'true' }
+  const [service] = readingIn(
+    scrubbed(recordedWhole(apiReading({ services: [apiService({ name: 'db', labels })] }))),
+  ).services
+  assert.deepEqual({ ...service.Spec.Labels }, labels)
+})

@@ -192,7 +192,7 @@ describe(':edit', () => {
     await run('edit api')
     const [, line] = /^# ERROR in line (\d+): Nodes reject a bind mount with VolumeOptions/.exec(files[1])
     assert.equal(files[1].split('\n')[Number(line) - 1].trim(), 'VolumeOptions:')
-    assert.match(screen(), /✗ api: its volume pages stays on node/)
+    assert.match(screen(), /✗ api no longer uses the data in pages/)
     interfere('TaskTemplate.ContainerSpec.Mounts', [{ ...volume, Type: 'bind', Source: '/mnt/pages' }])
     swarm.pass(20_000)
     const rejected = swarm.call('GET', '/tasks').value.find(({ Status }) => Status.State === 'rejected')

@@ -1,0 +1,80 @@
+/* A false "harmful" stops a pipeline. These deploys are not harmful, whether or not the nodes are read. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
+import { addInventoryProblems } from '../../../source/operations/commands/inventory-problems.ts'
+import { NO_INVENTORY } from '../../../source/swarm/cluster/inventory.ts'
+import { planRequests, printPlan, withContainer } from '../../helpers/operations/command-plans.ts'
+import { serviceIdIn } from '../../helpers/planning-builders.ts'
+import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { readCluster } from '../risks/play-confirmation.ts'
+
+const [PARENT, DATA, MYSQL] = ['/var/lib/postgresql', '/var/lib/postgresql/data', '/var/lib/mysql']
+const volume = (Source, Target, more = {}) => ({ Type: 'volume', Source, Target, ...more })
+const on = (Image, ...Mounts) => ({ Image, Mounts })
+const patch = (from, to, folder, more = {}) => [
+  `${from} to ${to}`,
+  { ...on(from, volume('data', folder)), ...more },
+  { Image: to },
+]
+const POSTGRES = on('postgres:16.3', volume('data', DATA))
+const DUMP = ['sh', '-c', 'while true; do pg_dump -h db shop | gzip | aws s3 cp - s3://dumps/shop; sleep 1d; done']
+const PATCH = { Image: 'postgres:16.4' }
+
+/** The data folders at which the container of `app` has a volume. */
+function readNodes(swarm) {
+  const [task] = swarm.tasks()
+  if (task === undefined) return NO_INVENTORY
+  const { Mounts } = swarm.call(
+    'GET',
+    `/containers/${task.Status.ContainerStatus.ContainerID}/json`,
+    null,
+    'node2',
+  ).value
+  const volumes = new Map([[serviceIdIn(swarm, 'app'), Mounts.map(({ Destination }) => Destination)]])
+  return { ...NO_INVENTORY, nodes: new Map([[task.NodeID, { images: [], volumes }]]) }
+}
+
+for (const [what, before, after] of [
+  patch('postgres:16.3', 'postgres:16.4', DATA),
+  patch('postgres:18.0', 'postgres:18.1', PARENT),
+  patch('mysql:8.4.1', 'mysql:8.4.2', MYSQL),
+  patch('mariadb:11.4.2', 'mariadb:11.4.3', MYSQL),
+  patch('mongo:7.0.11', 'mongo:7.0.12', '/data/db'),
+  patch('rabbitmq:4.0.1', 'rabbitmq:4.0.2', '/var/lib/rabbitmq', { Hostname: 'mq' }),
+  patch('elasticsearch:8.17.0', 'elasticsearch:8.17.1', '/usr/share/elasticsearch/data'),
+  ['a first deploy', null, POSTGRES],
+  ['a first deploy without a volume', null, on('mysql:8.4.1')],
+  ['a new major version on a new volume', POSTGRES, on('postgres:17.1', volume('data-17', DATA))],
+  ['PostgreSQL 18 on a new volume', POSTGRES, on('postgres:18.1', volume('data-18', PARENT))],
+  ['a backup sidecar without the volume', { ...on('postgres:16.3'), Args: DUMP }, PATCH],
+  ['a backup script without the volume', { ...on('postgres:16.3'), Command: ['/backup.sh'] }, PATCH],
+  ['a backup sidecar with the volume', { ...POSTGRES, Args: DUMP }, PATCH],
+  ['a backup script with the volume', { ...POSTGRES, Command: ['/backup.sh'] }, PATCH],
+  ['a backup script that drops the volume', { ...POSTGRES, Command: ['/backup.sh'] }, { Mounts: [] }],
+  ['a new volume for logs', POSTGRES, { Mounts: [...POSTGRES.Mounts, volume('logs', '/var/log/postgresql')] }],
+  ['a new volume for backups', POSTGRES, { Mounts: [volume('backups', `${DATA}/backups`), ...POSTGRES.Mounts] }],
+  [
+    'another volume for backups',
+    { ...POSTGRES, Mounts: [...POSTGRES.Mounts, volume('old', '/backups')] },
+    { Mounts: [...POSTGRES.Mounts, volume('new', '/backups')] },
+  ],
+  ['Redis as a cache', on('redis:7.4.0'), { Image: 'redis:7.4.1' }],
+  ['Redis as a cache that drops its volume', on('redis:7.4.0', volume('cache', '/data')), { Mounts: [] }],
+  ['Valkey on a new volume', on('valkey/valkey:8', volume('old', '/data')), { Mounts: [volume('new', '/data')] }],
+])
+  test(what, () => {
+    const swarm = simulatedSwarm({ managers: 1, workers: 1 })
+    const spec = serviceSpec('app', { constraints: ['node.role==worker'] })
+    if (before !== null) swarm.create(withContainer(before)(spec))
+    swarm.pass(120_000)
+    const planned = planRequests(swarm, ({ call, changeService }) =>
+      before === null
+        ? call('POST', '/services/create', withContainer(after)(spec))
+        : changeService('app', withContainer(after)),
+    )
+    for (const inventory of [NO_INVENTORY, readNodes(swarm)]) {
+      const plan = addInventoryProblems(planned, readCluster(swarm), inventory)
+      assert.equal(judgePlan(plan), 'changes', printPlan(plan))
+    }
+  })
