@@ -19,10 +19,13 @@ export async function digestStackFiles(paths: readonly string[]): Promise<string
     .digest('hex')
 }
 
-/** The settings of the services in a stack file, by name. Variables are not replaced. Empty if the file can't be read. */
-export async function readStackServices(path: string): Promise<readonly (readonly [string, JsonObject])[]> {
-  const services = Object.entries(fieldOf(parseOrNull(await readRegularFile(path)), 'services') ?? {})
-  return services.flatMap(([name, settings]) => (isJsonObject(settings) ? [[name, settings] as const] : []))
+/** The settings in a section of a stack file, by name. Variables are not replaced. Empty if the file can't be read. */
+export async function readStackSection(
+  path: string,
+  section: 'services' | 'networks',
+): Promise<readonly (readonly [string, JsonObject])[]> {
+  const entries = Object.entries(fieldOf(parseOrNull(await readRegularFile(path)), section) ?? {})
+  return entries.flatMap(([name, settings]) => (isJsonObject(settings) ? [[name, settings] as const] : []))
 }
 
 const fieldOf = (value: unknown, name: string): unknown => (isJsonObject(value) ? value[name] : undefined)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { loadConfiguration } from '../../source/cli/configuration/load-configuration.ts'
 import { loadScenario } from '../../source/connections/load-scenario.ts'
-import { readStackServices } from '../../source/files/stack-files.ts'
+import { readStackSection } from '../../source/files/stack-files.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 
 // `render-tape.test.ts` renders a tape in UTF-16 with CRLF.
@@ -18,7 +18,7 @@ const VARIANTS = {
 
 for (const [kind, sample, read] of [
   ['a scenario', 'test/stored/inputs/scenario.yaml', async file => (await loadScenario(file)).scenario],
-  ['a stack file', 'media/demos/stack.yml', async file => (await readStackServices(file))[0]],
+  ['a stack file', 'media/demos/stack.yml', async file => (await readStackSection(file, 'services'))[0]],
   [
     'a configuration',
     'test/stored/inputs/all-settings/swarmtop/config.yaml',

@@ -46,6 +46,7 @@ export type PlanAdvice = {
   readonly kind:
     | 'empty-variable'
     | 'no-node'
+    | 'old-network-options'
     | 'memory-limit'
     | 'unpinned-volume'
     | 'relative-path'
@@ -53,7 +54,7 @@ export type PlanAdvice = {
     | 'left-service'
     | 'existing-problem'
   readonly services: readonly string[]
-  /** The variables, constraints, limits, volumes, paths, keys, or the error. */
+  /** The variables, constraints, networks, limits, volumes, paths, keys, or the error. */
   readonly details: readonly string[]
   /** Follows the names of the services. */
   readonly text: string

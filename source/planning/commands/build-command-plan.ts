@@ -32,7 +32,7 @@ import { type ComparedObject, compareObjects } from './compare-objects.ts'
 import { describeTasks, endsAllTasks } from './describe-tasks.ts'
 import { findExistingProblems } from './existing-problems.ts'
 import { createUnplacedExplainer } from './explain-unplaced.ts'
-import { findAdvice, listLoweredLimits, type StackService } from './find-advice.ts'
+import { findAdvice, listLoweredLimits, type StackNetwork, type StackService } from './find-advice.ts'
 import { listKnownValues } from './known-values.ts'
 import { listUnknowns } from './list-unknowns.ts'
 import { findNodeProblems } from './node-problems.ts'
@@ -53,6 +53,7 @@ export type CommandEnd = Pick<
   /** The command's questions to registries, by image. */
   readonly imageLookups: ReadonlyMap<string, ImageLookup>
   readonly stackServices: readonly StackService[]
+  readonly stackNetworks: readonly StackNetwork[]
 }
 
 type Runs = readonly [CommandRun, ...CommandRun[]]
@@ -128,7 +129,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
       problems: [...refusals, ...findImageProblems(effects, end, cluster), ...findServiceProblems(effects, context)],
     }
   })
-  const { exitCode, exceededLimit, requestCount, stackServices } = end
+  const { exitCode, exceededLimit, requestCount } = end
   const { swarm } = copy
   const { advice: existingProblems, presumedFixed } = findExistingProblems(cluster, run, plan)
   const sentIds = new Set(writes.map(({ id }) => id))
@@ -145,7 +146,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     isSettled,
     durationMs: isSettled ? plan.end.afterMs : copy.world.now,
     unknowns: listUnknowns(services, { ...input, swarm, cluster, presumedFixed }).map(maskTextStrictly),
-    advice: [...findAdvice({ services, sentIds, stackServices, isWholeDeploy, swarm, cluster }), ...existingProblems],
+    advice: [...findAdvice({ ...end, services, sentIds, isWholeDeploy, swarm, cluster }), ...existingProblems],
     loweredLimits: listLoweredLimits(services, cluster),
     moves: listPlannedMoves(plan, cluster),
   }

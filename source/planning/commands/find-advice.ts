@@ -28,11 +28,18 @@ export type StackService = {
   readonly interpolatedNames: readonly string[]
 }
 
+/** A network of a stack file, with the options that the file states. Their variables are not replaced. */
+export type StackNetwork = {
+  readonly name: string
+  readonly options: readonly (readonly [name: string, value: string])[]
+}
+
 /** `cluster`: the swarm before the command. */
 type AdviceInput = {
   readonly services: readonly ServiceEffects[]
   readonly sentIds: ReadonlySet<string>
   readonly stackServices: readonly StackService[]
+  readonly stackNetworks: readonly StackNetwork[]
   /** The command has sent all services of a stack file. */
   readonly isWholeDeploy: boolean
   readonly swarm: Swarm
@@ -84,7 +91,7 @@ const sortUnique = (texts: readonly string[]): readonly string[] => [...new Set(
 export const listLoweredLimits = (services: readonly ServiceEffects[], cluster: Cluster): readonly EditedService[] =>
   services.flatMap(({ after: service }) => (service === undefined ? [] : findLoweredLimit({ service, cluster })))
 
-type Subject = Pick<AdviceInput, 'swarm' | 'cluster'> & {
+type Subject = Pick<AdviceInput, 'swarm' | 'cluster' | 'stackNetworks'> & {
   readonly service: StoredService
   readonly inFiles: readonly StackService[]
 }
@@ -112,6 +119,11 @@ const RULES: readonly Rule[] = [
     kind: 'no-node',
     find: findUnmetConstraints,
     explain: unmet => `runs nowhere: no active node meets ${unmet}`,
+  },
+  {
+    kind: 'old-network-options',
+    find: findNetworksWithOldOptions,
+    explain: names => `Swarm keeps the old options of ${names}: give the network a new name`,
   },
   {
     kind: 'memory-limit',
@@ -151,6 +163,23 @@ function findUnmetConstraints({ service: { spec, id }, swarm }: Subject): readon
   const constraints = spec.TaskTemplate?.Placement?.Constraints ?? []
   const unmet = constraints.filter(constraint => !isMet(constraint))
   return unmet.length > 0 || isMet(...constraints) ? unmet : constraints
+}
+
+/** A deploy skips the networks that exist. Source: docker/cli cli/command/stack/deploy_composefile.go (createNetworks) */
+function findNetworksWithOldOptions({ service, swarm, stackNetworks }: Subject): readonly string[] {
+  return readSpec(service.spec).networks.flatMap(id => {
+    const network = swarm.networks[id]
+    if (!network?.allocation) return []
+    const present = [
+      ...Object.entries({ driver: network.driver, attachable: network.isAttachable, internal: network.isInternal }),
+      ...Object.entries(network.driverOptions),
+      ...network.allocation.pools.map(({ subnet }) => ['subnet', subnet]),
+    ]
+    const isPresent = ([name, value]: readonly [string, string]): boolean =>
+      present.some(([key, old]) => key === name && (value.includes('$') || value === String(old)))
+    const stated = stackNetworks.find(({ name }) => name === network.name)?.options ?? []
+    return stated.every(isPresent) ? [] : network.name
+  })
 }
 
 function findLoweredLimit({ service, cluster }: Pick<Subject, 'service' | 'cluster'>): readonly EditedService[] {

@@ -12,7 +12,7 @@ import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import type { CommandEnd } from '../commands/build-command-plan.ts'
 import type { CopyAnswer, CopyRequest } from '../commands/command-trial.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
-import { readDeployedServices } from './read-deploys.ts'
+import { readDeployedNetworks, readDeployedServices } from './read-deploys.ts'
 import { serveCopy } from './serve-copy.ts'
 
 /** Finds out what a docker command would change, by running it against a simulated copy of the swarm. */
@@ -28,7 +28,8 @@ export async function planCommand(options: PlanOptions): Promise<PlannedCommand>
     const copy = await options.openCopy(initial)
     const end = await runOnCopy(copy, options)
     const stackServices = await readDeployedServices(dockerWords, options.environment)
-    return { ok: true, plan: await copy.finish({ ...end, dockerWords, stackServices }) }
+    const stackNetworks = await readDeployedNetworks(dockerWords)
+    return { ok: true, plan: await copy.finish({ ...end, dockerWords, stackServices, stackNetworks }) }
   } catch (error) {
     if (error instanceof ListenError) return notRun(error.message)
     if (error instanceof Error && 'syscall' in error) return notRun(`Can't run the command: ${error.message}`)
@@ -92,8 +93,8 @@ const SLOW_AFTER_MS = 5_000
 async function runOnCopy(
   copy: RemoteCopy,
   options: PlanOptions,
-): Promise<Omit<CommandEnd, 'dockerWords' | 'stackServices'>> {
-  const { words, engine, signal, hasInput = false } = options
+): Promise<Omit<CommandEnd, 'dockerWords' | 'stackServices' | 'stackNetworks'>> {
+  const { words, engine, reading, signal, hasInput = false } = options
   const stopped = new AbortController()
   const server = await serveCopy({
     answer: async request => {
@@ -102,6 +103,8 @@ async function runOnCopy(
       return answer
     },
     askRegistry: engine.askRegistry,
+    // Some versions of the docker CLI, such as 29.5.2, don't ask in `service update --image`.
+    needsLookup: (route, image) => !NO_RESOLVING.test(words.join(' ')) && changesImage(route, image, reading),
   })
   // The variables are not enough: `docker` can be a wrapper that drops them, as sudo does, or sets its own.
   const wordsOnCopy = words.toSpliced(1, 0, '--host', server.url)
@@ -122,3 +125,10 @@ async function runOnCopy(
     secrets: listSecretValues(environment),
   }
 }
+
+const NO_RESOLVING = / --(?:no-resolve-image(?!=false)|resolve-image[= ]never)/
+
+const changesImage = (route: string, image: string, { services }: ApiReading): boolean =>
+  services.some(
+    ({ ID, Spec }) => route === `/services/${ID}/update` && Spec?.TaskTemplate?.ContainerSpec?.Image !== image,
+  )

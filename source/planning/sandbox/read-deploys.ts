@@ -1,47 +1,68 @@
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { isJsonObject } from '../../basics/objects.ts'
-import { readStackServices } from '../../files/stack-files.ts'
+import { isJsonObject, type JsonObject } from '../../basics/objects.ts'
+import { readStackSection } from '../../files/stack-files.ts'
 import { isDeployCommand } from '../../operations/commands/plannable-command.ts'
 import { maskSetting } from '../../swarm/masking/mask-text.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
-import type { StackService } from '../commands/find-advice.ts'
+import type { StackNetwork, StackService } from '../commands/find-advice.ts'
 
-/**
- * Reads the stack files of a deploy. `words`: those after `docker` and its own options. Other commands have no
- * services. A file that is gone or was a pipe is left out.
- */
+/** `words`: those after `docker` and its own options. Other commands than a deploy have no services. */
 export async function readDeployedServices(
   words: readonly string[],
   environment: NodeJS.ProcessEnv,
 ): Promise<readonly StackService[]> {
-  if (!isDeployCommand(words)) return []
-  const { values: options, positionals } = parseArgs({ args: words.slice(2), options: OPTIONS, strict: false })
-  const paths = (options['compose-file'] ?? []).flatMap(list => String(list).split(','))
-  const files = await Promise.all(paths.map(path => readStackServices(path)))
+  const { stack, paths, entries } = await readDeploy(words, 'services')
   // Compose reads it from the working folder, or from that of the first file.
   const hasEnvFile = ['.', dirname(paths[0] ?? '')].some(folder => existsSync(join(folder, '.env')))
-  return [...Map.groupBy(files.flat(), ([name]) => name)].map(([name, parts]) => {
+  return entries.map(({ name, parts, values }) => ({
+    name: `${stack}_${name}`,
+    ignoredKeys: parts.flatMap(settings => Object.keys(settings).filter(key => IGNORED_KEYS.has(key))),
+    relativePaths: values.flatMap(({ path, text }) => (path[0] === 'volumes' && RELATIVE_PATH.test(text) ? text : [])),
+    emptyVariables: values.flatMap(value => findEmptyVariables(value, environment)),
+    hasEnvFile,
+    interpolatedNames: values.flatMap(({ path: [key, variable = ''], text }) =>
+      key === 'environment' && text.includes('$') ? variable : [],
+    ),
+  }))
+}
+
+/** The networks that a deploy creates if they are missing. */
+export async function readDeployedNetworks(words: readonly string[]): Promise<readonly StackNetwork[]> {
+  const { stack, entries } = await readDeploy(words, 'networks')
+  return entries
+    .filter(({ parts }) => !parts.some(({ external }) => external))
+    .map(({ name, values }) => ({
+      name: values.find(({ path }) => path.join() === 'name')?.text ?? `${stack}_${name}`,
+      options: values.flatMap(({ path: [section = '', ...rest], text }): StackNetwork['options'] => {
+        if (section === 'attachable' || section === 'internal')
+          return [[section, text.includes('$') ? text : String(/^(?:true|y|yes|on)$/i.test(text))]]
+        const key = rest.at(-1) ?? section
+        return section === 'driver' || section === 'driver_opts' || key === 'subnet' ? [[key, text]] : []
+      }),
+    }))
+}
+
+/** An entry of a section. `parts`: its settings in each file. `values`: those that count in the end. */
+type FileEntry = { readonly name: string; readonly parts: readonly JsonObject[]; readonly values: readonly FileValue[] }
+
+/** A file that is gone or was a pipe is left out. */
+async function readDeploy(
+  words: readonly string[],
+  section: 'services' | 'networks',
+): Promise<{ stack: string; paths: readonly string[]; entries: readonly FileEntry[] }> {
+  const args = isDeployCommand(words) ? words.slice(2) : []
+  const { values: options, positionals } = parseArgs({ args, options: OPTIONS, strict: false })
+  const paths = (options['compose-file'] ?? []).flatMap(list => String(list).split(','))
+  const files = await Promise.all(paths.map(path => readStackSection(path, section)))
+  const entries = [...Map.groupBy(files.flat(), ([name]) => name)].map(([name, found]) => {
+    const parts = found.map(([, settings]) => settings)
     // A later file replaces the values of an earlier one.
-    const values = [
-      ...new Map(
-        parts.flatMap(([, settings]) => listValues(settings)).map(value => [value.path.join('\0'), value]),
-      ).values(),
-    ]
-    return {
-      name: `${positionals.at(-1)}_${name}`,
-      ignoredKeys: parts.flatMap(([, settings]) => Object.keys(settings).filter(key => IGNORED_KEYS.has(key))),
-      relativePaths: values.flatMap(({ path, text }) =>
-        path[0] === 'volumes' && RELATIVE_PATH.test(text) ? text : [],
-      ),
-      emptyVariables: values.flatMap(value => findEmptyVariables(value, environment)),
-      hasEnvFile,
-      interpolatedNames: values.flatMap(({ path: [key, variable = ''], text }) =>
-        key === 'environment' && text.includes('$') ? variable : [],
-      ),
-    }
+    const byPath = new Map(parts.flatMap(part => listValues(part)).map(value => [value.path.join('\0'), value]))
+    return { name, parts, values: [...byPath.values()] }
   })
+  return { stack: positionals.at(-1) ?? '', paths, entries }
 }
 
 /** The options of `docker stack deploy` that take a value. */
@@ -62,7 +83,7 @@ const IGNORED_KEYS: ReadonlySet<string> = new Set(
 
 const RELATIVE_PATH = /^(?:[.~]|\$\{?PWD\b)/
 
-/** A text in the settings of a service. `path` has the name of a variable or label, and the target of a mount. */
+/** A text in the settings of an entry. `path` has the name of a variable or label, and the target of a mount. */
 type FileValue = { readonly path: readonly string[]; readonly text: string }
 
 function listValues(value: unknown, path: readonly string[] = []): readonly FileValue[] {

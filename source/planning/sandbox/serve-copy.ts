@@ -14,7 +14,7 @@ import { listenOnSocket } from '../../simulator/server/unix-sockets.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { explainMissingLogin, type ImageLookup, type LoginUse } from '../../swarm/connection/image-lookup.ts'
-import { containsLogin, isImageReference } from '../../swarm/rules/images.ts'
+import { containsLogin, isImageReference, removeDigest } from '../../swarm/rules/images.ts'
 import type { CommandEnd } from '../commands/build-command-plan.ts'
 import { type CopyAnswer, type CopyRequest, createErrorAnswer } from '../commands/command-trial.ts'
 import { canCopyAnswer } from '../commands/translate-api.ts'
@@ -28,6 +28,8 @@ type ServerOptions = {
   /** Null: the command has been stopped, and gets no answer. */
   readonly answer: (request: CopyRequest) => Promise<CopyAnswer | null>
   readonly askRegistry: Engine['askRegistry']
+  /** Whether the registry is asked about the image of a request, if the docker CLI has not done so. */
+  readonly needsLookup: (route: string, image: string) => boolean
 }
 
 const SOCKET_NAME = 'copy.sock'
@@ -36,7 +38,7 @@ const SOCKET_NAME = 'copy.sock'
  * Serves the copy of a swarm on a private unix socket. Questions about images go to the real engine, and are the only
  * requests that reach it: without their digests, every pinned image would look changed.
  */
-export async function serveCopy({ answer, askRegistry }: ServerOptions): Promise<CopyServer> {
+export async function serveCopy({ answer, askRegistry, needsLookup }: ServerOptions): Promise<CopyServer> {
   const folder = mkdtempSync(chooseSocketFolderPrefix(resolve(tmpdir()), [SOCKET_NAME]))
   const socketPath = join(folder, SOCKET_NAME)
   const removeFolder = (): void => rmSync(folder, { recursive: true, force: true })
@@ -69,9 +71,13 @@ export async function serveCopy({ answer, askRegistry }: ServerOptions): Promise
     if (!canCopyAnswer({ method, path })) return send(response, refuse(`${method} ${routeOf({ path })}`))
     const body = await readRequestBody(incoming)
     if (body === null) return sendTooLarge(response)
+    const sentImage = (parseJsonOrNull(body) as ApiServiceSpec | null)?.TaskTemplate?.ContainerSpec?.Image ?? ''
+    const isAsked = lookups.has(sentImage) || lookups.has(removeDigest(sentImage))
+    if (sentImage !== '' && !isAsked && needsLookup(routeOf({ path }), sentImage))
+      await lookUpImage(sentImage, credentials)
     const headers = {
       'content-type': incoming.headers['content-type'],
-      'x-registry-auth': mayHelpToPull(credentials, body, lookups) ? credentials : '',
+      'x-registry-auth': mayHelpToPull(credentials, lookups.get(sentImage)) ? credentials : '',
     }
     const answered = await answer({ method, path, headers, body })
     if (answered !== null) send(response, answered)
@@ -103,11 +109,8 @@ export async function serveCopy({ answer, askRegistry }: ServerOptions): Promise
  * The API hides the login of a service, so the copy takes every login for a new one, and starts rejected tasks again. A
  * deploy that always sends its login would then always seem to repair a missing image.
  */
-function mayHelpToPull(credentials: string, body: string, lookups: ReadonlyMap<string, ImageLookup>): boolean {
-  if (!containsLogin(credentials)) return false
-  const image = (parseJsonOrNull(body) as ApiServiceSpec | null)?.TaskTemplate?.ContainerSpec?.Image ?? ''
-  return !['missing', 'refused', 'failed'].includes(lookups.get(image)?.answer.kind ?? '')
-}
+const mayHelpToPull = (credentials: string, lookup: ImageLookup | undefined): boolean =>
+  containsLogin(credentials) && !['missing', 'refused', 'failed'].includes(lookup?.answer.kind ?? '')
 
 function describeLogin(image: string, credentials: string): LoginUse {
   if (credentials === '') return { kind: 'unused' }

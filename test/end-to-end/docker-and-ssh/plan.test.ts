@@ -97,6 +97,61 @@ secrets: { key: { file: key.txt } }`,
 }
 
 describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI here' }, () => {
+  const [cli] = clis
+
+  test('new options of an existing network get advice', async t => {
+    const { swarm, directory, socket, plan } = await serveShop(t)
+    const [file, later] = [join(directory, 'stack.yml'), join(directory, 'later.yml')]
+    const deploy = ['stack', 'deploy', '-c', file, '-c', later, 'shop']
+    writeFileSync(later, 'version: "3.8"')
+    const write = (back: string, named = '') =>
+      writeFileSync(
+        file,
+        `version: "3.8"
+services: { api: { image: "api:1", networks: [back, front] } }
+networks: { back: { ${back} }, front: { name: edge, ${named} } }`,
+      )
+    const advise = async () => {
+      const { code, out } = await plan('--json', '--', cli.path, ...deploy)
+      return [code, ...JSON.parse(out).advice.map(({ kind, details }) => `${kind} ${details}`)]
+    }
+    const stated =
+      'driver: overlay, internal: true, driver_opts: { mtu: 1400 }, ipam: { config: [{ subnet: 10.9.0.0/24 }] }'
+    write(stated)
+    assert.deepEqual(await advise(), [2])
+    assert.equal((await runDocker(cli, socket, deploy)).code, 0)
+    swarm.pass(60_000)
+    for (const [back, named, networks] of [
+      [stated, 'attachable: false'],
+      ['', ''],
+      [`driver_opts: { mtu: "\${MTU:-1400}" }`, ''],
+      ['driver_opts: { mtu: 1300 }', 'attachable: true', 'edge,shop_back'],
+      ['driver_opts: { encrypted: "" }', '', 'shop_back'],
+      ['ipam: { config: [{ subnet: 10.8.0.0/24 }] }', '', 'shop_back'],
+    ]) {
+      write(back, named)
+      assert.deepEqual(await advise(), networks ? [0, `old-network-options ${networks}`] : [0], back)
+    }
+  })
+
+  test('the registry is asked once about a changed image, unless that is switched off', async t => {
+    const { plan, proxy } = await serveShop(t)
+    // Stands for a CLI that does not ask, whatever its version.
+    const silent = join(temporaryFolder(t), 'docker')
+    writeFileSync(silent, `#!/bin/sh\nexec ${cli.path} "$@" --no-resolve-image\n`, { mode: 0o755 })
+    for (const [program, options, expected] of [
+      [cli.path, '--image web:2', 1],
+      [silent, '--image web:2', 1],
+      [silent, '--force', 0],
+      [cli.path, '--image web:2 --no-resolve-image', 0],
+    ] as const) {
+      const from = proxy.asked.length
+      await plan('--', program, 'service', 'update', '--detach', 'web', ...options.split(' '))
+      const lookups = proxy.asked.slice(from).filter(({ path }) => path.includes('/distribution/web:2'))
+      assert.equal(lookups.length, expected, `${program} ${options}`)
+    }
+  })
+
   test('fails with one sentence if the plan would be incomplete', async t => {
     const { plan } = await serveShop(t)
     const table = [

@@ -63,6 +63,7 @@ export function planRequests(
     output: '',
     requestCount: 1,
     stackServices: [],
+    stackNetworks: [],
     ...lists,
     ...end,
   })
