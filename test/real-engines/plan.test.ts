@@ -227,9 +227,9 @@ test('a service with a missing image is advice, in its own plan and in others', 
 
 test('the connected engine confirms that a database has an anonymous volume, without measure', async () => {
   const container = (await lab.docker('node1', 'create', 'swarmtop-lab:1')).trim()
-  await lab.docker('node1', 'commit', '--change', 'VOLUME /var/lib/postgresql/data', container, 'postgres:16')
+  await lab.docker('node1', 'commit', '--change', 'VOLUME /var/lib/postgresql/data', container, 'postgres:alpine')
   const options = ['--no-resolve-image', '--constraint', 'node.hostname==node1']
-  await lab.docker('node1', 'service', 'create', '--name', 'orders', ...options, 'postgres:16')
+  await lab.docker('node1', 'service', 'create', '--name', 'orders', ...options, 'postgres:alpine')
   const update = ['docker', 'service', 'update', '--detach', '--no-resolve-image', '--force', 'orders']
   const { code, out } = await swarmtop(['plan', ...onSockets(lab.socket('node1')), '--', ...update]).run()
   assert.match(out, /orders: its data at \/var\/lib\/postgresql\/data is deleted with the tasks/)

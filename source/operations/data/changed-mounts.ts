@@ -1,11 +1,10 @@
 /* An update can separate a service from its data although no task changes its node. */
 
 import { posix } from 'node:path'
-import { HOUR_MS } from '../../basics/time-units.ts'
 import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findMajorOfData, hasNewStorage, isFailingFirstDeploy, mayHoldData } from '../../swarm/cluster/data-history.ts'
 import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
-import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
 import {
   type DataFolder,
   findDataFolder,
@@ -15,19 +14,10 @@ import {
 } from '../../swarm/cluster/store-data.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
-import {
-  findLastUpdateTime,
-  findLastWork,
-  hasVersionToReturnTo,
-  hasWorked,
-  isUpdateSuspect,
-  mayHoldData,
-} from '../../swarm/cluster/versions.ts'
 import { listVolumesWithOtherOptions, locateSource } from '../../swarm/cluster/volume-options.ts'
-import { findMajorVersion } from '../../swarm/rules/data-folders.ts'
-import { isWithinPath, type Mount } from '../../swarm/snapshot/mount.ts'
+import { findMajorVersion, haveOtherMajorVersions } from '../../swarm/rules/data-folders.ts'
+import { hasNameOfTask, isWithinPath, type Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
-import type { Task } from '../../swarm/snapshot/task.ts'
 import { createClauseRisk, danger, type Risk, rateStoreHarm, warning } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import { formatMounts } from './explain-data-loss.ts'
@@ -44,7 +34,7 @@ type Update = {
 /** Compares the storage of the data folder before and after an update, and then the other mounts. */
 export function explainChangedMounts(entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] {
   const { service } = entry
-  const hasData = (mount: Mount): boolean => mayHoldData(mount, entry, cluster.snapshot.takenAt)
+  const hasData = (mount: Mount): boolean => mayHoldData(mount, entry, cluster)
   // If no task has run with a new mount, the data is where the previous version had it.
   const isRetry = service.hasPreviousSpec && next.template.mounts !== service.template.mounts
   const old = isRetry && !service.mounts.every(hasData) ? readPreviousVersion(service) : service
@@ -54,6 +44,11 @@ export function explainChangedMounts(entry: ClusterService, next: Service, clust
   const others = mounts.filter(({ source }) => source !== mount?.source)
   return [...risks, ...compareMounts(others, update), ...explainIgnoredOptions(entry, next)]
 }
+
+/** Whether a database gets back the storage of its previous spec, and the present one has little data. */
+export const returnsToData = (entry: ClusterService, next: Service, cluster: Cluster): boolean =>
+  isSameFolder(readPreviousVersion(entry.service), next, { entry, old: entry.service, next, cluster }) &&
+  hasNewStorage(entry, cluster)
 
 const keepsData = (mount: Mount): boolean => isWritten(mount) || (mount.type === 'cluster' && !mount.isReadOnly)
 
@@ -79,54 +74,41 @@ function findFolder(version: Service, { entry }: Update): DataFolder | null {
 }
 
 function judgeFolder(data: MountedStorage, before: DataFolder, after: DataFolder, update: Update): readonly Risk[] {
-  const { entry, old, next } = update
+  const { entry, old, next, cluster } = update
   const name = nameMounts([data.mount], update)
   const successor = findSuccessor(data.mount, update)
   const nextMount = selectMounted(after)?.mount
   const isNewVolume = nextMount !== undefined && keepsData(nextMount) && !shareFiles(data.mount, nextMount, update)
   const isSameProgram = before.store?.names === after.store?.names
-  const [major, nextMajor] = [findMajorVersion(old.image), findMajorVersion(next.image)]
-  const changesFormat = isSameProgram && before.store?.majorVersion && major !== null && major !== nextMajor
+  const isOtherMajor = haveOtherMajorVersions(old.image, next.image)
+  const needsSameMajor = isSameProgram && before.store?.majorVersion !== undefined
   // The tag of another image doesn't prove that its folder differs.
   if ([next, { ...next, image: old.image }].some(version => isSameFolder(old, version, update)))
-    return changesFormat ? explainOtherFormat(data.mount, nextMajor, update) : []
-  if (changesFormat && nextMajor !== null && successor !== undefined && !isNewVolume)
-    return explainOtherFormat(data.mount, nextMajor, update)
+    return needsSameMajor ? explainOtherMajor(data.mount, update) : []
+  if (needsSameMajor && isOtherMajor && successor !== undefined && !isNewVolume)
+    return explainOtherMajor(data.mount, update)
   // No later task would have found the data of an ended one.
   if (before.isPerTask && findTaskFolder(entry) === null) return []
-  if (mayUndoUpdate(update) && isSameFolder(readPreviousVersion(entry.service), next, update))
-    return [explainReturn(name, update)]
-  const isMigration = isNewVolume && (!isSameProgram || major !== nextMajor)
-  if (successor !== undefined)
-    return isMigration ? [] : [explainEmptyStart(explainOtherPlace(data, after, successor, name), update)]
-  const isHarm = before.owner === 'database' && after.owner === 'database' && !isMigration
-  return isHarm ? [explainEmptyStart(`it no longer mounts ${name}`, update)] : compareMounts([data.mount], update)
+  if (returnsToData(entry, next, cluster)) return [explainReturn(name, update)]
+  const isMigration = isNewVolume && (!isSameProgram || isOtherMajor)
+  const isDatabase = before.owner === 'database' && after.owner === 'database'
+  if (isMigration && successor !== undefined) return []
+  if (isMigration || isFailingFirstDeploy(entry, cluster) || (successor === undefined && !isDatabase))
+    return compareMounts([data.mount], update)
+  const dropped = `it no longer mounts ${name}${nextMount === undefined ? `, and has no volume at ${after.path}` : ''}`
+  const cause = successor === undefined ? dropped : explainOtherPlace(data, after, successor, name)
+  return [describeHarm('data-misplaced', `starts without its data: ${cause}`, update)]
 }
 
-function explainOtherFormat(mount: Mount, nextMajor: string | null, update: Update): readonly Risk[] {
-  const dataMajor = findMajorOfData(mount, update)
+/** For a store that can't read the data of another major version. */
+function explainOtherMajor(mount: Mount, update: Update): readonly Risk[] {
+  const [major, nextMajor] = [findMajorVersion(update.old.image), findMajorVersion(update.next.image)]
+  const dataMajor = major === null || major === nextMajor ? null : findMajorOfData(mount, update.entry, update.cluster)
   if (dataMajor === null || dataMajor === nextMajor) return []
   const files = `read its data in ${nameMounts([mount], update)}: the files are from version ${dataMajor}`
   return nextMajor === null
     ? [describe(warning, 'may-miss-data', `may not ${files}, and the new tag has no version`, update)]
     : [describeHarm('data-unreadable', `can't ${files}. Migrate them to ${nextMajor} first`, update)]
-}
-
-/** The major version that has last worked on the data in a mount. `null` if none is known to have worked. */
-function findMajorOfData({ source }: Mount, { entry, cluster }: Update): string | null {
-  const { service, slots, kind } = entry
-  const hasMount = ({ template }: Task | Service): boolean => template.mountSources.includes(source)
-  const tasks = slots.flatMap(slot => slot.tasks).filter(hasMount)
-  const crashes = tasks.filter(task => hasCrashed(task, kind))
-  const worked = tasks
-    .toSorted((one, other) => other.createdAt - one.createdAt)
-    .find(task => findLastWork([task], crashes, cluster.snapshot.takenAt) > 0)
-  if (worked !== undefined) return findMajorVersion(worked.image)
-  // A crash loop or a stop deletes the tasks that have worked.
-  const previous = hasVersionToReturnTo(service) ? readPreviousVersion(service) : service
-  const [major, previousMajor] = [findMajorVersion(service.image), findMajorVersion(previous.image)]
-  if (previousMajor !== major && hasMount(previous)) return previousMajor
-  return crashes.length === 0 ? major : null
 }
 
 function explainOtherPlace(data: MountedStorage, { path, store }: DataFolder, successor: Mount, name: string): string {
@@ -149,7 +131,10 @@ function compareMounts(mounts: readonly Mount[], update: Update): readonly Risk[
     previous.length === update.next.mounts.filter(keepsData).length &&
     previous.every(mount => findSuccessor(mount, update) !== undefined)
   const abandoned = describe(danger, 'data-abandoned', `no longer uses the data in ${names}`, update)
-  return [hasPreviousMounts && mayUndoUpdate(update) ? explainReturn(names, update) : abandoned, ...moved]
+  return [
+    hasPreviousMounts && hasNewStorage(update.entry, update.cluster) ? explainReturn(names, update) : abandoned,
+    ...moved,
+  ]
 }
 
 function explainMovedMount(mount: Mount, update: Update): readonly Risk[] {
@@ -159,30 +144,8 @@ function explainMovedMount(mount: Mount, update: Update): readonly Risk[] {
   return [describe(warning, 'may-miss-data', `may not find its data: ${move}`, update)]
 }
 
-/**
- * Whether the storage of the last update has little data: it is under an hour old, or no task has worked since. That does
- * not hold if the update was itself a return to older data.
- */
-function mayUndoUpdate({ entry, cluster }: Update): boolean {
-  const { service, slots, desired, kind } = entry
-  const now = cluster.snapshot.takenAt
-  const { earlier = [], later = [] } = Object.groupBy(
-    slots.flatMap(({ tasks }) => tasks),
-    ({ createdAt }) => (createdAt < (service.update?.startedAt ?? 0) ? 'earlier' : 'later'),
-  )
-  const previous = readPreviousVersion(service).template.mountSources
-  const added = service.template.mountSources.filter(source => !previous.includes(source))
-  const isOlderData = earlier.some(({ template }) => template.mountSources.some(source => added.includes(source)))
-  if (!hasVersionToReturnTo(service) || isOlderData) return false
-  const hasNotWorked = desired === 0 || (isUpdateSuspect(entry, cluster) && !hasWorked(later, kind, now))
-  return now - findLastUpdateTime(service) < HOUR_MS || hasNotWorked
-}
-
 const explainReturn = (names: string, update: Update): Risk =>
   describe(warning, 'may-miss-data', `leaves what it has written in ${names}`, update)
-
-const explainEmptyStart = (cause: string, update: Update): Risk =>
-  describeHarm('data-misplaced', `starts without its data: ${cause}`, update)
 
 const describeHarm = (kind: RiskKind, clause: string, update: Update): Risk =>
   rateStoreHarm(describe(danger, kind, clause, update), [update.entry.service, update.next].some(acceptsDataLoss))
@@ -218,9 +181,11 @@ function findSuccessor(mount: Mount, update: Update): Mount | undefined {
 
 /** Whether both versions have their data folder in a mount, and at the same place outside their containers. */
 function isSameFolder(one: Service, other: Service, update: Update): boolean {
-  const [place, otherPlace] = [one, other]
-    .map(version => selectMounted(findFolder(version, update)))
-    .map(data => (data !== null && keepsData(data.mount) ? locate(data.mount, data.pathInSource, update) : null))
+  const [place, otherPlace] = [one, other].map(version => {
+    const data = selectMounted(findFolder(version, update))
+    const outlivesTask = data !== null && data.mount.source !== '' && !hasNameOfTask(data.mount)
+    return outlivesTask ? locate(data.mount, data.pathInSource, update) : null
+  })
   return place !== null && place === otherPlace
 }
 

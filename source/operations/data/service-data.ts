@@ -1,6 +1,7 @@
 import { memoize, memoizePair } from '../../basics/memoize.ts'
 import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { mayHoldData } from '../../swarm/cluster/data-history.ts'
 import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import { findAllowedNodes, isTiedToNode } from '../../swarm/cluster/placement.ts'
@@ -10,7 +11,6 @@ import { listKeptDataNodes, readKeptReplicas } from '../../swarm/cluster/stacks.
 import { type DataFolder, findDataFolder, findTaskFolder, type TaskFolder } from '../../swarm/cluster/store-data.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
-import { mayHoldData } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
@@ -168,7 +168,7 @@ function listSlotData(entry: ClusterService, nodeIds: readonly string[], cluster
     slot: index + 1,
     nodeIds,
   }))
-  const mounts = service.mounts.filter(mount => mayHoldData(mount, entry, cluster.snapshot.takenAt))
+  const mounts = service.mounts.filter(mount => mayHoldData(mount, entry, cluster))
   return (desired > 0 && known.length > 0 ? known : stopped).map(one => ({
     ...one,
     volumes: listOpenedVolumes({ ...service, mounts }, { slot: one.slot, nodeId: one.nodeIds[0] ?? '' }, cluster),

@@ -55,7 +55,9 @@ function mergeSuspicions(risks: readonly Risk[]): readonly Risk[] {
   })
 }
 
-type LinkedMove = Pick<ServiceMove, 'keepsTask' | 'getsAcceptance'> & { readonly entry: ClusterService } & {
+type LinkedMove = Pick<ServiceMove, 'keepsTask' | 'getsAcceptance' | 'isReturn'> & {
+  readonly entry: ClusterService
+} & {
   readonly [Side in 'from' | 'to' | 'fallback']: readonly ClusterNode[]
 }
 
@@ -99,7 +101,10 @@ function checkImage({ entry, from, to, fallback, keepsTask }: LinkedMove, invent
   ]
 }
 
-function checkData({ entry, from, getsAcceptance = false }: LinkedMove, inventory: Inventory): readonly Risk[] {
+function checkData(
+  { entry, from, getsAcceptance = false, isReturn }: LinkedMove,
+  inventory: Inventory,
+): readonly Risk[] {
   const data = stopsServer({ entry, from }) ? findTaskData(entry.service, inventory) : null
   if (data === null) return []
   const { kind, target: where, certainty, owner } = data
@@ -108,11 +113,12 @@ function checkData({ entry, from, getsAcceptance = false }: LinkedMove, inventor
   const loss = `${probably}loses its data at ${where}: ${isInVolume ? 'its image declares an anonymous volume there' : 'it has no volume there'}`
   const text = `${entry.service.name} ${loss}`
   const risk = isCertain
-    ? danger('data-deleted', entry, text)
+    ? danger(isReturn ? 'tolerated-loss' : 'data-deleted', entry, text)
     : warning(isInVolume ? 'image-volume' : 'no-volume', entry, text)
   const deletion = `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`
   const described = { ...risk, clause: isInVolume ? deletion : loss }
-  return [isCertain ? rateDeletion(described, owner, getsAcceptance || acceptsDataLoss(entry.service)) : described]
+  if (!isCertain || isReturn) return [described]
+  return [rateDeletion(described, owner, getsAcceptance || acceptsDataLoss(entry.service))]
 }
 
 /** A task that is meant to end leaves no data that the next one needs. */

@@ -58,7 +58,7 @@ export const RISK_COLOURS = {
   'image-volume': 'yellow',
   /** The name of the image suggests that it keeps its data in the container. */
   'no-volume': 'yellow',
-  /** A label accepts the harm to the data of a well-known store, or that store is often a cache. */
+  /** A label accepts the harm to the data of a well-known store, that store is often a cache, or it returns to older data. */
   'tolerated-loss': 'yellow',
   /** The nodes that have a volume ignore its new options. */
   'old-options': 'yellow',

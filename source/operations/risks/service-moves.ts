@@ -3,8 +3,10 @@ import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { runsImage } from '../../swarm/cluster/inventory.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
+import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
+import { returnsToData } from '../data/changed-mounts.ts'
 import type { Operation } from '../operation.ts'
 import { listTargetServices } from '../operation.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -22,15 +24,18 @@ export type ServiceMove = {
   readonly fallback: readonly string[]
   /** A task of the service keeps running meanwhile. */
   readonly keepsTask: boolean
-  /** The service afterwards has the label that accepts a loss of its data. */
+  /** The service afterwards has the label that accepts a harm to its database. */
   readonly getsAcceptance?: boolean
+  /** Its database gets back the volume that the last update has taken away. */
+  readonly isReturn?: boolean
 }
 
 export function listPlannedMoves(plan: Plan, cluster: Cluster): readonly ServiceMove[] {
   const drained = listDrainedIds(plan.operations)
   return groupByService(plan).flatMap(({ id, moves, update, shortage }) => {
-    const service = cluster.serviceById.get(id)?.service
-    if (service === undefined || moves.length === 0) return []
+    const entry = cluster.serviceById.get(id)
+    if (entry === undefined || moves.length === 0) return []
+    const { service } = entry
     const listIds = (side: 'from' | 'to', failing: 'before' | 'after'): readonly string[] => [
       ...new Set(
         moves
@@ -47,6 +52,7 @@ export function listPlannedMoves(plan: Plan, cluster: Cluster): readonly Service
       fallback: listOpenIds(service, update === undefined ? [...drained, ...from] : drained, cluster),
       keepsTask: shortage?.lowestRunning !== 0,
       getsAcceptance: acceptsDataLoss(next),
+      isReturn: returnsToData(entry, next, cluster),
     }
   })
 }
@@ -60,7 +66,9 @@ export function listExpectedMoves(operations: readonly Operation[], cluster: Clu
       const isListed = evictions.some(({ serviceId }) => serviceId === entry?.service.id)
       if (entry === undefined || isListed || !mayStopTasks(operation, cluster)) return []
       const move = predictReplacement(entry, cluster)
-      return operation.kind === 'force-update' || operation.kind === 'restart-task' ? move : { ...move, to: [] }
+      if (operation.kind === 'force-update' || operation.kind === 'restart-task') return move
+      const next = operation.kind === 'roll-back' ? readPreviousVersion(entry.service) : entry.service
+      return { ...move, to: [], isReturn: returnsToData(entry, next, cluster) }
     }),
   )
   return [...evictions, ...updates]

@@ -28,7 +28,7 @@ export type StackService = {
   readonly interpolatedNames: readonly string[]
 }
 
-/** A network of a stack file, with the options that the file states. Their variables are not replaced. */
+/** A network of a stack file, with the options that the file states. Their values must not be shown. */
 export type StackNetwork = {
   readonly name: string
   readonly options: readonly (readonly [name: string, value: string])[]
@@ -176,7 +176,7 @@ function findNetworksWithOldOptions({ service, swarm, stackNetworks }: Subject):
       ...network.allocation.pools.map(({ subnet }) => ['subnet', subnet]),
     ]
     const isPresent = ([name, value]: readonly [string, string]): boolean =>
-      present.some(([key, old]) => key === name && (value.includes('$') || value === String(old)))
+      present.some(([key, old]) => key === name && value === String(old))
     const stated = stackNetworks.find(({ name }) => name === network.name)?.options ?? []
     return stated.every(isPresent) ? [] : network.name
   })

@@ -28,7 +28,7 @@ export async function planCommand(options: PlanOptions): Promise<PlannedCommand>
     const copy = await options.openCopy(initial)
     const end = await runOnCopy(copy, options)
     const stackServices = await readDeployedServices(dockerWords, options.environment)
-    const stackNetworks = await readDeployedNetworks(dockerWords)
+    const stackNetworks = await readDeployedNetworks(dockerWords, options.environment)
     return { ok: true, plan: await copy.finish({ ...end, dockerWords, stackServices, stackNetworks }) }
   } catch (error) {
     if (error instanceof ListenError) return notRun(error.message)

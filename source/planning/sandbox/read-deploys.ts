@@ -29,20 +29,28 @@ export async function readDeployedServices(
 }
 
 /** The networks that a deploy creates if they are missing. */
-export async function readDeployedNetworks(words: readonly string[]): Promise<readonly StackNetwork[]> {
+export async function readDeployedNetworks(
+  words: readonly string[],
+  environment: NodeJS.ProcessEnv,
+): Promise<readonly StackNetwork[]> {
   const { stack, entries } = await readDeploy(words, 'networks')
+  const fill = (text: string): string =>
+    text.replaceAll(VARIABLE, (_, braced, fallback = '', bare) => environment[braced ?? bare] || fallback)
   return entries
     .filter(({ parts }) => !parts.some(({ external }) => external))
     .map(({ name, values }) => ({
-      name: values.find(({ path }) => path.join() === 'name')?.text ?? `${stack}_${name}`,
+      name: fill(values.find(({ path }) => path.join() === 'name')?.text ?? `${stack}_${name}`),
       options: values.flatMap(({ path: [section = '', ...rest], text }): StackNetwork['options'] => {
+        const [key, value] = [rest.at(-1) ?? section, fill(text)]
         if (section === 'attachable' || section === 'internal')
-          return [[section, text.includes('$') ? text : String(/^(?:true|y|yes|on)$/i.test(text))]]
-        const key = rest.at(-1) ?? section
-        return section === 'driver' || section === 'driver_opts' || key === 'subnet' ? [[key, text]] : []
+          return [[key, String(/^(?:true|y|yes|on)$/i.test(value))]]
+        return section === 'driver' || section === 'driver_opts' || key === 'subnet' ? [[key, value]] : []
       }),
     }))
 }
+
+/** `$NAME`, or a name in braces with an optional default. */
+const VARIABLE = /\$\{(\w+)(?::?-([^}]*))?[^}]*\}|\$(\w+)/g
 
 /** An entry of a section. `parts`: its settings in each file. `values`: those that count in the end. */
 type FileEntry = { readonly name: string; readonly parts: readonly JsonObject[]; readonly values: readonly FileValue[] }

@@ -103,19 +103,20 @@ function findStorage(service: Service, clues: Clues): DataFolder['storage'] {
   // If the table lacks the setting of a store, any setting that names a mount probably moves the data there.
   if (store !== null && store.setting === undefined && written.some(one => isNamed(one, service)))
     return { kind: 'unknown' }
-  const hasMountInFolder = written.some(({ target }) => isWithinPath(target, folder))
+  const inFolder = written.filter(({ target }) => isWithinPath(target, folder))
   return {
     kind: isInVolume ? 'image-volume' : 'container',
-    target: isInVolume && !hasMountInFolder ? folder : path,
-    certainty: rateTaskStorage(service, clues, hasMountInFolder),
+    target: isInVolume && inFolder.length === 0 ? folder : path,
+    certainty: rateTaskStorage(service, clues, inFolder),
   }
 }
 
-function rateTaskStorage(service: Service, clues: Clues, hasMountInFolder: boolean): TaskStorage['certainty'] {
+/** `inFolder`: the mounts below the folder of the image that may get data. */
+function rateTaskStorage(service: Service, clues: Clues, inFolder: readonly Mount[]): TaskStorage['certainty'] {
   const { path, store, folder, volumes, isSet, isServer } = clues
   const isSeen = volumes?.includes(folder) === true
   const needsWholeFolder = store?.needsWholeFolder && (isSeen || hasKnownFolder(store, service.image))
-  if (!isSet && hasMountInFolder && !needsWholeFolder) return 'possible'
+  if (!isSet && inFolder.some(mount => !needsWholeFolder || isNamed(mount, service))) return 'possible'
   if (!isSet && mayMoveData(service)) return 'probable'
   const hasMountBelow = service.mounts.some(({ target, isReadOnly }) => !isReadOnly && isWithinPath(target, path))
   const isTableProof = isOfficialDatabase(service.image) && isServer && !readContainer(service).isPartial

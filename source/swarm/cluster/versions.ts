@@ -7,7 +7,6 @@ import { isEvicted, isMissingImage } from '../life/outcome.ts'
 import { mayHaveRun } from '../life/task-times.ts'
 import { removeDigest } from '../rules/images.ts'
 import { isTerminal } from '../rules/task-states.ts'
-import type { Mount } from '../snapshot/mount.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, Slot } from './cluster.ts'
@@ -19,7 +18,6 @@ import { isFalseStart } from './slot-home.ts'
 import { findProofMs, lifetimeOf, PROVING_RUN, UPDATE_PROOF } from './stability.ts'
 import {
   createWantedFilter,
-  findRejectedMounts,
   hasOnlyMoreMemory,
   haveSameTasks,
   listKnownTasks,
@@ -175,25 +173,6 @@ export function findLastWork(tasks: readonly Task[], crashes: readonly Task[], n
     const [from, to] = isTerminal(task.state) ? [task.createdAt, task.stateAt] : [task.stateAt, now]
     return to - from >= proofMs ? Math.max(last, to) : last
   }, 0)
-}
-
-/** Whether one of these tasks has clearly outlived those among them that have crashed. */
-export function hasWorked(tasks: readonly Task[], kind: ClusterService['kind'], now: number): boolean {
-  const crashes = tasks.filter(task => hasCrashed(task, kind))
-  return findLastWork(tasks, crashes, now) > 0
-}
-
-/**
- * False if no task can have run with a mount. Each slot then lists an earlier task that has worked without it, or its
- * nodes have rejected the mount, and so stopped the update that added it.
- */
-export function mayHoldData({ source }: Mount, { service, kind, slots }: ClusterService, now: number): boolean {
-  const hasMount = ({ template }: Task | Service): boolean => template.mountSources.includes(source)
-  const own = slots.flatMap(({ tasks }) => tasks).filter(hasMount)
-  if (own.length === 0 || own.some(task => hasRun(task) && mayHaveRun(task))) return true
-  const isNew = hasUnfinishedUpdate(service) && hasVersionToReturnTo(service) && !hasMount(readPreviousVersion(service))
-  const isRejected = (task: Task): boolean => findRejectedMounts(task, service).some(mount => mount.source === source)
-  return !slots.every(({ tasks }) => hasWorked(tasks, kind, now) || (isNew && tasks.some(isRejected)))
 }
 
 export const findLastUpdateTime = ({ update, updatedAt }: Service): number =>

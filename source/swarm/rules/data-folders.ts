@@ -47,7 +47,7 @@ const matchPostgresTag = (version: string): RegExp => new RegExp(String.raw`(?:^
 /** Source: docker-library/postgres docker-entrypoint.sh. From version 18, it also refuses old data in another folder. */
 const POSTGRES = {
   names: ['postgres', 'postgis', 'pgvector', 'timescaledb'],
-  setting: new RegExp(`(?:^PGDATA=|(?<!\\S)-D ?|data_directory=)${PATH}`, 'gm'),
+  setting: matchVariable('PGDATA'),
   majorVersion: matchPostgresTag(String.raw`9\.\d|[12]\d`),
 }
 
@@ -98,7 +98,13 @@ const STORES_WITH_VOLUME: readonly Store[] = [
     setting: matchOption('datadir'),
     needsWholeFolder: true,
   },
-  { names: ['mongo'], servers: ['mongod'], folder: '/data/db', setting: matchOption('dbpath') },
+  {
+    names: ['mongo'],
+    servers: ['mongod'],
+    folder: '/data/db',
+    setting: matchOption('dbpath'),
+    unreadSetting: /^(?!.*--dbpath).*--configsvr\b/m,
+  },
   {
     names: ['redis', 'valkey'],
     servers: ['redis-server', 'valkey-server'],
@@ -153,9 +159,18 @@ const readTag = (image: string): string => image.slice(repositoryOf(image).lengt
 /** False if the folder depends on the version, and the tag has none. */
 export const hasKnownFolder = ({ tag }: Store, image: string): boolean => tag?.test(readTag(image)) ?? true
 
-/** `null` if the tag has no version. */
-export const findMajorVersion = (image: string): string | null =>
-  (guessStore(image)?.majorVersion ?? /^:v?(\d+)/).exec(readTag(image))?.[1] ?? null
+/** `null` if the tag has no version. The major versions of MySQL, MariaDB and MongoDB have two numbers. */
+export function findMajorVersion(image: string): string | null {
+  const { majorVersion, names = [] } = guessStore(image) ?? {}
+  const pattern = names.includes('mysql') || names.includes('mongo') ? /^:(\d+(?:\.\d+)?)/ : /^:v?(\d+)/
+  return (majorVersion ?? pattern).exec(readTag(image))?.[1] ?? null
+}
+
+/** Whether both tags have a version, and those differ. `8` may stand for `8.4`. */
+export function haveOtherMajorVersions(one: string, other: string): boolean {
+  const [short, long] = [one, other].flatMap(image => findMajorVersion(image) ?? []).toSorted()
+  return long !== undefined && !`${long}.`.startsWith(`${short}.`)
+}
 
 /** Whether the image is from Docker Hub's `library`, with a version in its tag. Other images may set their own folders. */
 export const isOfficialDatabase = (image: string): boolean =>

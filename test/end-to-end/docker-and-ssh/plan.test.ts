@@ -109,7 +109,7 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
         file,
         `version: "3.8"
 services: { api: { image: "api:1", networks: [back, front] } }
-networks: { back: { ${back} }, front: { name: edge, ${named} } }`,
+networks: { back: { ${back} }, front: { name: "\${EDGE:-edge}", ${named} } }`,
       )
     const advise = async () => {
       const { code, out } = await plan('--json', '--', cli.path, ...deploy)

@@ -52,6 +52,23 @@ for (const [what, before, after] of [
   ['a backup sidecar with the volume', { ...POSTGRES, Args: DUMP }, PATCH],
   ['a backup script with the volume', { ...POSTGRES, Command: ['/backup.sh'] }, PATCH],
   ['a backup script that drops the volume', { ...POSTGRES, Command: ['/backup.sh'] }, { Mounts: [] }],
+  [
+    'a base backup that gets another major version',
+    { ...on('postgres:16.3', volume('backups', '/backups')), Args: ['pg_basebackup', '-D', '/backups/base'] },
+    { Image: 'postgres:17.1' },
+  ],
+  ['an archive command', POSTGRES, { Args: ['-c', 'archive_command=install -D /dev/stdin /wal/%f < %p'] }],
+  [
+    'a config server of MongoDB',
+    { ...on('mongo:7.0.11', volume('data', '/data/configdb')), Args: ['mongod', '--configsvr'] },
+    { Image: 'mongo:7.0.12' },
+  ],
+  ['MySQL 8.4 on a new volume', on('mysql:8.0', volume('old', MYSQL)), on('mysql:8.4', volume('new', MYSQL))],
+  [
+    'a look at the data',
+    POSTGRES,
+    { ...on('postgres:16.3', volume('data', DATA, { ReadOnly: true })), Args: ['sleep', 'infinity'] },
+  ],
   ['a new volume for logs', POSTGRES, { Mounts: [...POSTGRES.Mounts, volume('logs', '/var/log/postgresql')] }],
   ['a new volume for backups', POSTGRES, { Mounts: [volume('backups', `${DATA}/backups`), ...POSTGRES.Mounts] }],
   [

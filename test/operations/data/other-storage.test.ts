@@ -3,8 +3,12 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
+import { addInventoryProblems } from '../../../source/operations/commands/inventory-problems.ts'
 import { colourOf } from '../../../source/operations/consequences/consequence.ts'
 import { createQuestion } from '../../../source/operations/questions/create-question.ts'
+import { findInventoryRisks } from '../../../source/operations/risks/inventory-risks.ts'
+import { listExpectedMoves } from '../../../source/operations/risks/service-moves.ts'
+import { NO_INVENTORY } from '../../../source/swarm/cluster/inventory.ts'
 import { carryOut } from '../../helpers/operations/carry-out.ts'
 import {
   planRequests,
@@ -46,6 +50,7 @@ const listNotes = ({ risks }) =>
     .map(risk => `${colourOf(risk)} ${risk.text}`)
 
 const harm = name => `red db starts without its data: it no longer mounts ${name}`
+const unmounted = (name, folder = DATA) => `${harm(name)}, and has no volume at ${folder}`
 const unused = name => `red db no longer uses the data in ${name}`
 const leaves = name => `yellow db leaves what it has written in ${name}`
 
@@ -64,6 +69,8 @@ function assertChange(swarm, container, ...expected) {
   assert.equal(judgePlan(plan), isHarmful ? 'harmful' : 'changes', printPlan(plan))
 }
 
+const crash = (swarm, image, afterMs) => setImageBehaviour(swarm, image, { exit: { chance: 1, afterMs, code: 1 } })
+
 const askRollback = swarm =>
   listNotes(askWithPlan(swarm, { kind: 'roll-back', name: 'db', serviceId: serviceIdIn(swarm, 'db') }))
 
@@ -74,8 +81,16 @@ describe('a database', () => {
   for (const [what, before, after, ...expected] of [
     ['gets another volume', OLD, postgres(volume('new')), harm('old')],
     ['gets another volume with a patch', on('postgres:16.1', volume('old')), postgres(volume('new')), harm('old')],
-    ['loses its volume', OLD, postgres(), harm('old')],
-    ['loses its volume with a new major version', OLD, on('postgres:17'), harm('old')],
+    ['loses its volume', OLD, postgres(), unmounted('old')],
+    ['loses its volume with a new major version', OLD, on('postgres:17'), unmounted('old')],
+    [
+      'gets a new volume that version 18 ignores',
+      OLD,
+      on('postgres:18', volume('new')),
+      unmounted('old', `${PARENT}/18/docker`),
+    ],
+    ['gets another volume with a tag without a version', OLD, on('postgres:alpine', volume('new')), harm('old')],
+    ['gets another volume with a longer tag', mysql('mysql:8', 'old'), mysql('mysql:8.4.1', 'new'), harm('old')],
     ['gets an anonymous volume', OLD, postgres(volume('')), harm('old')],
     ['gets another path', postgres(path('/srv/pg')), postgres(path('/srv/new')), harm('/srv/pg')],
     ['gets another folder of a share', postgres(share('old', ':/a')), postgres(share('new', ':/b')), harm('old')],
@@ -138,6 +153,16 @@ describe('a database', () => {
     assertChange(swarm, postgres(volume('new')))
   })
 
+  test('whose first deploy only crashes is no harm for an hour', () => {
+    const swarm = simulatedSwarm({ managers: 1, workers: 0 })
+    crash(swarm, 'postgres:16', [500, 900])
+    swarm.create(withContainer(OLD)(serviceSpec('db')))
+    swarm.pass(10 * MINUTE_MS)
+    assertChange(swarm, postgres(volume('new')), unused('old'))
+    swarm.pass(HOUR_MS)
+    assertChange(swarm, postgres(volume('new')), harm('old'))
+  })
+
   test('that is stopped has data', () => {
     const swarm = swarmWith(OLD)
     carryOut(swarm, scale(swarm, 'db', 0))
@@ -194,7 +219,6 @@ describe('below shared-paths', () => {
 
 describe('a return to the previous storage', () => {
   const [OLD, NEW] = [postgres(volume('old')), postgres(volume('new'))]
-  const crash = (swarm, image, afterMs) => setImageBehaviour(swarm, image, { exit: { chance: 1, afterMs, code: 1 } })
 
   for (const [what, ms, expected] of [
     ['is yellow within an hour', 55 * MINUTE_MS, leaves('new')],
@@ -226,6 +250,22 @@ describe('a return to the previous storage', () => {
     swarm.pass(HOUR_MS + 10 * MINUTE_MS)
     assert.deepEqual(askRollback(swarm), [harm('new')])
   })
+
+  for (const [ms, colour, result] of [
+    [MINUTE_MS, 'yellow', 'changes'],
+    [2 * HOUR_MS, 'red', 'harmful'],
+  ])
+    test(`from no volume deletes the data of ${ms / MINUTE_MS} min: ${colour}`, () => {
+      const swarm = update(swarmWith(OLD), postgres(), ms)
+      const cluster = readCluster(swarm)
+      const moves = listExpectedMoves([{ kind: 'roll-back', name: 'db', serviceId: serviceIdIn(swarm, 'db') }], cluster)
+      assert.deepEqual(findInventoryRisks(moves, cluster, NO_INVENTORY).map(colourOf), [colour])
+      const judge = container => {
+        const plan = planRequests(swarm, ({ changeService }) => changeService('db', withContainer(container)))
+        return judgePlan(addInventoryProblems(plan, cluster, NO_INVENTORY))
+      }
+      assert.deepEqual([judge(OLD), judge(NEW)], [result, 'harmful'])
+    })
 
   test('is yellow for another folder of the volume', () => {
     const swarm = update(swarmWith(OLD), { Env: [`PGDATA=${DATA}/new`] }, MINUTE_MS)

@@ -284,7 +284,6 @@ describe('a volume that the image declares', () => {
     ['mysql:8', '--datadir=/var/lib/mysql/data', '/var/lib/mysql/data', '/var/lib/mysql', null],
     ['postgres:18', `PGDATA=${NEW}/18/data`, `${NEW}/18/data`, NEW, null],
     ['postgres:18', `postgres -D ${NEW}/own`, `${NEW}/own`, NEW, null],
-    ['postgres:17', 'postgres -c data_directory=/pg', '/pg', OLD, null],
     ['cassandra:5', 'JVM_OPTS=-Dcassandra.storagedir=/db', '/db', '/var/lib/cassandra', null],
     ['mongo:7', 'mongos --configdb rs/config:27019', '/srv', '/data/db', null],
     ['postgres:17', 'sh -c pg_dump shop | gzip | aws s3 cp - s3://dumps/shop', '/srv', OLD, null],
@@ -314,6 +313,7 @@ describe('a volume that the image declares', () => {
     ['a secret', { Env: ['POSTGRES_PASSWORD_FILE=/run/secrets/pg'], Secrets: [{ File: { Name: 'pg' } }] }, PROOF],
     ['a config in its options', { Args: ['-c', 'config_file=/own'], Configs: [{ File: { Name: '/own' } }] }, GUESS],
     ['an option that names the mount', { Image: 'mongo:7', Args: ['--config', '/db/options'] }, GUESS],
+    ['its folder as an option', { Args: ['-D', '/db'] }, GUESS],
     ['a script', { Command: ['/start.sh'] }, GUESS],
     ['the variables of a recording', {}, GUESS, { 'ContainerSpec.Env': 1 }],
   ])

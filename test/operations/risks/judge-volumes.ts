@@ -114,7 +114,7 @@ export const DATA_HARMS = {
     happens: facts => opensNewVolume(facts) && !mayFollowVolume(facts),
   },
   'finds its volume at another path': {
-    kinds: ['mount-moved', 'data-deleted'],
+    kinds: ['may-miss-data', 'data-deleted'],
     isYellow: true,
     happens: facts => opensNewVolume(facts) && mayFollowVolume(facts),
   },
