@@ -103,7 +103,7 @@ function judgeFolder(data: MountedStorage, before: DataFolder, after: DataFolder
 /** For a store that can't read the data of another major version. */
 function explainOtherMajor(mount: Mount, update: Update): readonly Risk[] {
   const [major, nextMajor] = [findMajorVersion(update.old.image), findMajorVersion(update.next.image)]
-  const dataMajor = major === null || major === nextMajor ? null : findMajorOfData(mount, update.entry, update.cluster)
+  const dataMajor = major === nextMajor ? null : findMajorOfData(mount, update.entry, update.cluster)
   if (dataMajor === null || dataMajor === nextMajor) return []
   const files = `read its data in ${nameMounts([mount], update)}: the files are from version ${dataMajor}`
   return nextMajor === null

@@ -8,6 +8,7 @@ import { colourOf } from '../../../source/operations/consequences/consequence.ts
 import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { findInventoryRisks } from '../../../source/operations/risks/inventory-risks.ts'
 import { listExpectedMoves } from '../../../source/operations/risks/service-moves.ts'
+import { mayHoldData } from '../../../source/swarm/cluster/data-history.ts'
 import { NO_INVENTORY } from '../../../source/swarm/cluster/inventory.ts'
 import { carryOut } from '../../helpers/operations/carry-out.ts'
 import {
@@ -115,7 +116,13 @@ describe('a database', () => {
       unused('logs'),
     ],
     ['gets a new major version on a new volume', OLD, on('postgres:17', volume('new')), unused('old')],
-    ['does so in MySQL', mysql('mysql:5.7', 'old'), mysql('mysql:8.4', 'new'), unused('old')],
+    ['keeps the old volume for that migration', OLD, on('postgres:17', volume('new'), volume('old', '/old'))],
+    [
+      'is MySQL with a new major version on a new volume',
+      mysql('mysql:5.7', 'old'),
+      mysql('mysql:8.4', 'new'),
+      unused('old'),
+    ],
     ['becomes another program on a new volume', OLD, mysql('mysql:16', 'new'), unused('old')],
     ['becomes an unknown program on a new volume', OLD, on('shop/db:16', volume('new')), unused('old')],
     ['is often a cache', on('redis:8', volume('old', '/data')), on('redis:8', volume('new', '/data')), unused('old')],
@@ -160,6 +167,14 @@ describe('a database', () => {
     swarm.pass(10 * MINUTE_MS)
     assertChange(swarm, postgres(volume('new')), unused('old'))
     swarm.pass(HOUR_MS)
+    assertChange(swarm, postgres(volume('new')), harm('old'))
+  })
+
+  test('that has crashed after its first minutes has data', () => {
+    const swarm = simulatedSwarm({ managers: 1, workers: 0 })
+    crash(swarm, 'postgres:16', [5 * MINUTE_MS, 5 * MINUTE_MS])
+    swarm.create(withContainer(OLD)(serviceSpec('db')))
+    swarm.pass(6 * MINUTE_MS)
     assertChange(swarm, postgres(volume('new')), harm('old'))
   })
 
@@ -321,9 +336,22 @@ describe('a mount whose path is missing', () => {
       const swarm = addTypo(postgres(path('/srv/pg')), ms, {})
       assert.deepEqual(askRollback(swarm), [])
       assertChange(swarm, postgres(path('/srv/pg')))
+      assertChange(swarm, { Env: ['TZ=UTC'] })
       assertChange(swarm, postgres(path('/srv/other')), harm('/srv/pg'))
     })
   }
+
+  test('does not speak for a mount that came with it', () => {
+    const swarm = swarmWith(wiki())
+    setImageBehaviour(swarm, 'shop/wiki:2', { prepareError })
+    update(swarm, on('shop/wiki:2', path(TYPO), volume('pages', '/pages')), 10 * MINUTE_MS)
+    const cluster = readCluster(swarm)
+    const [entry] = cluster.services
+    assert.deepEqual(
+      entry.service.mounts.map(mount => mayHoldData(mount, entry, cluster)),
+      [false, true],
+    )
+  })
 
   test('holds data if Swarm may have deleted a task that has worked with it', () => {
     const swarm = update(swarmWith(wiki()), wiki(path(TYPO)), 2 * HOUR_MS)

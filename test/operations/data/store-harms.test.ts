@@ -116,15 +116,25 @@ describe('another version of a database', () => {
     ['while the history has its old task', 15_000],
     ['after the loop has filled the history', 600_000],
   ])
-    test(`after a failed upgrade, only the old version is quiet, ${when}`, () => {
+    test(`after a failed upgrade, only a third major version is a new harm, ${when}`, () => {
       const swarm = swarmWith(POSTGRES)
       crash(swarm, 'postgres:17')
       swarm.changeService('db', withContainer({ Image: 'postgres:17' }))
       swarm.pass(ms)
       assert.equal(ask(swarm, { kind: 'roll-back', name: 'db', serviceId: serviceIdIn(swarm, 'db') }), '')
       assertImage(swarm, 'postgres:16.9', '')
+      assertImage(swarm, 'postgres:17.2', '')
       assertImage(swarm, 'postgres:15', unreadable(16, 15))
     })
+
+  test('warns after a tag without a version has failed', () => {
+    const swarm = swarmWith(POSTGRES)
+    crash(swarm, 'postgres:latest')
+    swarm.changeService('db', withContainer({ Image: 'postgres:latest' }))
+    swarm.pass(60_000)
+    assertImage(swarm, 'postgres:17', unreadable(16, 17))
+    assertImage(swarm, 'postgres:16', '')
+  })
 
   test('is quiet if a second deploy has overwritten the version that worked', () => {
     const swarm = swarmWith(POSTGRES)
