@@ -52,7 +52,7 @@ export const returnsToData = (entry: ClusterService, next: Service, cluster: Clu
 
 const keepsData = (mount: Mount): boolean => isWritten(mount) || (mount.type === 'cluster' && !mount.isReadOnly)
 
-/** Returns the mount that it has judged. `null` unless both versions are stores with a known folder. */
+/** Returns the mount of the data folder, with its risks. `null` unless both versions are stores with a known folder. */
 function compareDataFolders(mounts: readonly Mount[], update: Update): { mount: Mount; risks: readonly Risk[] } | null {
   const before = findFolder(update.old, update)
   const after = findFolder(update.next, update)
@@ -100,7 +100,7 @@ function judgeFolder(data: MountedStorage, before: DataFolder, after: DataFolder
   return [describeHarm('data-misplaced', `starts without its data: ${cause}`, update)]
 }
 
-/** For a store that can't read the data of another major version. */
+/** Warns if a store that can't read the data of other major versions gets one, or may get one. */
 function explainOtherMajor(mount: Mount, update: Update): readonly Risk[] {
   const [major, nextMajor] = [findMajorVersion(update.old.image), findMajorVersion(update.next.image)]
   const dataMajor = major === nextMajor ? null : findMajorOfData(mount, update.entry, update.cluster)

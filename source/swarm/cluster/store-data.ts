@@ -54,11 +54,11 @@ type TaskStorage = {
   readonly certainty: 'certain' | 'probable' | 'possible'
 }
 
-/** The facts of a running container. `volumes`: the data folders at which it has a volume. */
-type Sighting = { readonly volumes?: readonly string[] | undefined; readonly hostname?: string | undefined }
+/** `volumes`: the data folders at which a running container has a volume. */
+type ContainerFacts = { readonly volumes?: readonly string[] | undefined; readonly hostname?: string | undefined }
 
 /** `null` if neither the image nor its container suggests a store, or if the command stores nothing. */
-export function findDataFolder(service: Service, { volumes, hostname }: Sighting = {}): DataFolder | null {
+export function findDataFolder(service: Service, { volumes, hostname }: ContainerFacts = {}): DataFolder | null {
   const { variables, words } = readContainer(service)
   const targets = service.mounts.map(({ target }) => target)
   const store = guessStore(service.image, volumes ?? targets)
@@ -87,7 +87,7 @@ const SERVICE_NAME = /\{\{ *\.Service\.Name *\}\}/g
 
 /** `folder`: the default of the image. `isSet`: a setting names `path`. `isUnread`: see `hasUnreadSetting`. */
 type Clues = Pick<DataFolder, 'path' | 'store' | 'isServer'> &
-  Pick<Sighting, 'volumes'> & { readonly folder: string; readonly isSet: boolean; readonly isUnread: boolean }
+  Pick<ContainerFacts, 'volumes'> & { readonly folder: string; readonly isSet: boolean; readonly isUnread: boolean }
 
 function findStorage(service: Service, clues: Clues): DataFolder['storage'] {
   const { path, store, folder, volumes, isUnread } = clues

@@ -41,7 +41,7 @@ const MINIO_DRIVE = new RegExp(
   'gm',
 )
 
-/** The version of PostgreSQL follows `pg`, as in `:2.17.2-pg16`. Otherwise it begins the tag. */
+/** Finds the version of PostgreSQL after `pg`, as in `:2.17.2-pg16`, or else at the start of a tag. */
 const matchPostgresTag = (version: string): RegExp => new RegExp(String.raw`(?:^:(?!.*\bpg\d)|\bpg)(${version})(?!\d)`)
 
 /** Source: docker-library/postgres docker-entrypoint.sh. From version 18, it also refuses old data in another folder. */
@@ -166,7 +166,7 @@ export function findMajorVersion(image: string): string | null {
   return (majorVersion ?? pattern).exec(readTag(image))?.[1] ?? null
 }
 
-/** Whether both tags have a version, and those differ. `8` may stand for `8.4`. */
+/** Whether both tags have a major version, and the versions differ. `8` may stand for `8.4`. */
 export function haveOtherMajorVersions(one: string, other: string): boolean {
   const [short, long] = [one, other].flatMap(image => findMajorVersion(image) ?? []).toSorted()
   return long !== undefined && !`${long}.`.startsWith(`${short}.`)

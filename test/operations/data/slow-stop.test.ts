@@ -57,3 +57,10 @@ for (const [what, mount, seconds, hasNote] of [
     const drain = ({ changeNode }) => changeNode(node, { Availability: 'drain' })
     assertNote(swarm, onNode(swarm, 'drain', node), drain, hasNote)
   })
+
+test('start-first with a share for each slot is harmful, however fast the tasks stop', () => {
+  const options = { replicas: 2, update: { Order: 'start-first' } }
+  const swarm = swarmWith({ ...SHARE, Source: 'data-{{.Task.Slot}}' }, 10, 1, options)
+  const plan = planRequests(swarm, ({ changeService }) => changeService('db', withTaskSettings({ ForceUpdate: 1 })))
+  assert.match(printPlan(plan), /^✗ db: two tasks may write to the same data.*^Harmful/ms)
+})
