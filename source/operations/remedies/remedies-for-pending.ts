@@ -10,9 +10,11 @@ import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../s
 import { findNodeLocalMounts, findPersistentMounts, hasRun } from '../../swarm/cluster/local-data.ts'
 import {
   findUnusedNode,
+  isOnlyUnavailable,
   listRejectedNodes,
   mayBeDropped,
   type RejectedNode,
+  ROOM_OBSTACLES,
 } from '../../swarm/cluster/pending-tasks.ts'
 import { evaluatePlacement, findAllowedNodes, findHeadroom } from '../../swarm/cluster/placement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
@@ -87,7 +89,7 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
   const isBound = tasks.some(({ nodeId }) => nodeId !== '')
   const hasFixedNode = isBound || findAllowedNodes(entry.service, cluster.nodes).length === 1
   const pending: PendingService = { entry, tasks, isBound, effect: hasFixedNode ? 'other' : 'run-elsewhere', cluster }
-  const rejected = listRejectedNodes(entry.service, tasks, cluster).map(one => ignoreLostTask(one, entry))
+  const rejected = listRejectedNodes(entry.service, tasks, cluster)
   const unavailable = preferDataNodes(rejected.filter(isOnlyUnavailable), entry)
   const unfit = (isBound ? rejected : keepFewestObstacles(rejected)).filter(node => !isOnlyUnavailable(node))
   const bringBack = proposeForNodes(unavailable, pending)
@@ -120,17 +122,6 @@ function isDroppedFromQueue(tasks: readonly Task[], { service }: ClusterService,
   return dropped !== undefined && findUnusedNode(dropped, service, cluster) !== null
 }
 
-/** A task on a node that is down holds its port and its reservation, but only until the node is back. */
-function ignoreLostTask({ node, obstacles }: RejectedNode, { service }: ClusterService): RejectedNode {
-  const hasLostTask =
-    node.node.state === 'down' && node.tasks.some(task => task.serviceId === service.id && holdsResources(task.state))
-  return { node, obstacles: hasLostTask ? obstacles.filter(({ kind }) => !ROOM_OBSTACLES.includes(kind)) : obstacles }
-}
-
-/** Whether the node would take the task if it were not down, drained or paused. */
-const isOnlyUnavailable = ({ obstacles }: RejectedNode): boolean =>
-  obstacles.every(({ kind }) => kind === 'state' || kind === 'availability')
-
 /** Keeps only the nodes where the waiting slots have left their data, if there are any. */
 function preferDataNodes(nodes: readonly RejectedNode[], entry: ClusterService): readonly RejectedNode[] {
   const ids = entry.slots.flatMap(({ isRunning, tasks }) =>
@@ -162,8 +153,6 @@ const isCrowding = (obstacle: PlacementObstacle): boolean =>
   obstacle.kind === 'volume'
     ? obstacle.refused.some(({ problem }) => problem.kind === 'in-use')
     : ROOM_OBSTACLES.includes(obstacle.kind)
-
-const ROOM_OBSTACLES: readonly PlacementObstacle['kind'][] = ['cpu', 'memory', 'generic', 'port', 'max-replicas']
 
 /** All obstacles of `blocks` have the same kind. */
 function proposeForObstacle(blocks: readonly Block[], pending: PendingService): readonly Proposal[] {

@@ -1,14 +1,15 @@
 import { formatCores, formatMemory } from '../../basics/amounts.ts'
 import { memoize } from '../../basics/memoize.ts'
-import { formatList, formatNames } from '../../basics/name-lists.ts'
+import { formatClause, formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { hasKnownKey, parseConstraints } from '../rules/constraints.ts'
 import { type PlacementObstacle, preparePipeline } from '../rules/scheduler-filters.ts'
+import { holdsResources } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterNode, ComparableCluster, DownReason } from './cluster.ts'
 import { formatOsAndArchitecture, formatPlacementObstacle, formatPlatforms, formatPlugins } from './format-obstacle.ts'
-import { canTakeTasks, explainMissingNodes, listNodesForTask } from './placement.ts'
+import { canTakeTasks, explainMissingNodes, formatUnavailability, listNodesForTask } from './placement.ts'
 import { readTaskNeeds, viewCluster } from './scheduler-view.ts'
 
 /**
@@ -58,11 +59,24 @@ export function listRejectedNodes(service: Service, tasks: readonly Task[], clus
   const { listObstacles } = preparePipeline(readTaskNeeds(service, first, cluster), viewCluster(cluster))
   const nodes =
     first.nodeId === '' ? cluster.nodes : [...new Set(tasks.flatMap(task => listNodesForTask(task, cluster)))]
-  const checked = nodes.map(node => ({ node, obstacles: listObstacles(node) }))
+  const checked = nodes.map(node => ignoreLostTask({ node, obstacles: listObstacles(node) }, service))
   if (checked.some(({ obstacles }) => obstacles.length === 0)) return []
   const matching = checked.filter(({ obstacles }) => !obstacles.some(({ kind }) => kind === 'constraint'))
   return matching.length > 0 ? matching : checked
 }
+
+/** A task on a node that is down holds its port and its reservation, but only until the node is back. */
+function ignoreLostTask({ node, obstacles }: RejectedNode, service: Service): RejectedNode {
+  const hasLostTask =
+    node.node.state === 'down' && node.tasks.some(task => task.serviceId === service.id && holdsResources(task.state))
+  return { node, obstacles: hasLostTask ? obstacles.filter(({ kind }) => !ROOM_OBSTACLES.includes(kind)) : obstacles }
+}
+
+export const ROOM_OBSTACLES: readonly PlacementObstacle['kind'][] = ['cpu', 'memory', 'generic', 'port', 'max-replicas']
+
+/** Whether the node would take the task if it were not down, drained or paused. */
+export const isOnlyUnavailable = ({ obstacles }: RejectedNode): boolean =>
+  obstacles.every(({ kind }) => kind === 'state' || kind === 'availability')
 
 /**
  * Explains in one line why no node takes these tasks, with the names and numbers that the scheduler's message lacks.
@@ -76,7 +90,26 @@ export function explainPendingTasks(service: Service, tasks: readonly Task[], cl
   const firstObstacles = (available.length > 0 ? available : rejected).flatMap(({ node, obstacles: [obstacle] }) =>
     obstacle === undefined ? [] : [{ name: node.name, obstacle }],
   )
-  return formatNamedObstacles(firstObstacles)
+  const cause = formatNamedObstacles(firstObstacles)
+  const missing = available.length === 0 ? [] : formatMissingNodes(rejected, service)
+  return missing.length === 0 ? cause : `${missing.join(', ')}, and ${cause}`
+}
+
+/**
+ * Names the unavailable nodes that would take a task: `w1 is down`. A drained manager that has had no task of the service is
+ * left out, because Docker recommends managers without tasks.
+ */
+function formatMissingNodes(rejected: readonly RejectedNode[], service: Service): readonly string[] {
+  const isSetAside = ({ node, tasks }: ClusterNode): boolean =>
+    node.role === 'manager' && node.availability === 'drain' && !tasks.some(({ serviceId }) => serviceId === service.id)
+  const missing = rejected
+    .filter(isOnlyUnavailable)
+    .map(({ node }) => node)
+    .filter(entry => !canTakeTasks(entry.node) && !isSetAside(entry))
+  return [...Map.groupBy(missing, ({ node }) => formatUnavailability(node))].flatMap(([state, nodes]) => {
+    const names = nodes.map(({ name }) => name)
+    return formatClause(names, `is ${state}`, `are ${state}`)
+  })
 }
 
 /** Each cause once, with its nodes. `null` for an empty list. */
