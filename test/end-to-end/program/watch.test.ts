@@ -71,7 +71,10 @@ test('a failed command is repeated, and runs once with --retry 0', async context
   ])
   const subject = 'swarmtop: The command for "engine" (begin)'
   assert.deepEqual(single, [`${subject} failed with exit code 7. With --retry 0, it is not repeated`])
-  assert.equal(repeated[0], `${subject} failed with exit code 7. It is repeated for up to 24 h`)
+  assert.equal(
+    repeated[0],
+    `${subject} failed with exit code 7. It is repeated for 24 h, and while the problem is open`,
+  )
   assert.match(repeated[1], /^critical \[swarm \S+\] No data\. There is no Docker socket at /)
   assert.deepEqual(repeated.slice(2), [`${subject} succeeded at attempt 2`])
 })

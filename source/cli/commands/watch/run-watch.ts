@@ -73,7 +73,6 @@ const createQueue = (command: string, retryMs: number): AlertQueue =>
     retryMs,
     clock: SYSTEM_CLOCK,
     onAttempt: attempt => reportAttempt(attempt, retryMs),
-    onSkipped: reportSkippedAlert,
   })
 
 function runAlertCommand(alert: Alert, command: string): Promise<string | null> {
@@ -101,12 +100,8 @@ function reportAttempt({ alert, number, failure, outcome }: Attempt, retryMs: nu
     if (number > 1) printError(`${subject} succeeded at attempt ${number}`)
   } else if (retryMs === 0) printFailure('With --retry 0, it is not repeated')
   else if (outcome === 'dropped') printFailure(`The message is dropped after ${formatCount(number, 'attempt')}`)
-  else if (outcome === 'overdue') printFailure('It is repeated once a minute while the problem is open')
-  else if (number === 1) printFailure(`It is repeated for up to ${formatDuration(retryMs)}`)
+  else if (number === 1) printFailure(`It is repeated for ${formatDuration(retryMs)}, and while the problem is open`)
 }
-
-const reportSkippedAlert = ({ object }: Alert): void =>
-  printError(`Too many alerts wait for the command: it is not started for "${object}"`)
 
 const writeError = createDescriptorWriter(2)
 

@@ -8,7 +8,6 @@ import { HeldClock } from '../../../helpers/held-clock.ts'
 /** A queue without retries, for alerts such as `begin api`. `drain` ends the running command. */
 function createQueue() {
   const sent: string[] = []
-  const leftOut: string[] = []
   let end = () => {}
   const queue = new AlertQueue({
     send: ({ event, id, severity }) => {
@@ -20,10 +19,8 @@ function createQueue() {
     retryMs: 0,
     clock: new HeldClock(),
     onAttempt: () => {},
-    onSkipped: ({ id }) => leftOut.push(id),
   })
   return {
-    leftOut,
     addAlerts: (...alerts: readonly string[]) => {
       for (const alert of alerts) {
         const [event, id, severity = event === 'worse' ? 'critical' : 'degraded'] = alert.split(' ')
@@ -60,10 +57,10 @@ test('alerts are sent one after the other, in their order', async () => {
   assert.deepEqual(await drain(), ['begin api', 'begin web', 'end api', 'end web'])
 })
 
-test('a problem that ends before its begin was sent is not sent', async () => {
+test('a problem that ends before its begin was sent is still sent', async () => {
   const { addAlerts, drain } = createQueue()
-  addAlerts('begin api', 'begin web', 'worse web', 'end web', 'begin db')
-  assert.deepEqual(await drain(), ['begin api', 'begin db'])
+  addAlerts('begin api', 'begin web', 'end web', 'begin db')
+  assert.deepEqual(await drain(), ['begin api', 'begin web', 'end web', 'begin db'])
 })
 
 test('a problem that gets worse before its begin was sent begins with the new severity', async () => {
@@ -74,39 +71,6 @@ test('a problem that gets worse before its begin was sent begins with the new se
 
 test('a problem that returns while its end waits is sent again', async () => {
   const { addAlerts, drain } = createQueue()
-  addAlerts('begin api', 'end api', 'begin api', 'end api', 'begin api')
+  addAlerts('begin api', 'end api', 'begin api')
   assert.deepEqual(await drain(), ['begin api', 'end api', 'begin api'])
-})
-
-test('a begin without room is left out with its end', async () => {
-  const { addAlerts, drain, leftOut } = createQueue()
-  const many = Array.from({ length: 101 }, (_, index) => `begin s${index}`)
-  addAlerts(...many, 'begin late', 'worse late degraded', 'end s0', 'end late')
-  assert.deepEqual(leftOut, ['late'])
-  assert.deepEqual(await drain(), [...many, 'end s0'])
-})
-
-test('a full queue takes a critical problem, and one that becomes critical', async () => {
-  const { addAlerts, drain, leftOut } = createQueue()
-  addAlerts(...Array.from({ length: 101 }, (_, index) => `begin s${index}`))
-  addAlerts('begin quorum critical', 'begin db', 'worse db')
-  assert.deepEqual(leftOut, ['db'])
-  assert.deepEqual((await drain()).slice(0, 4), ['begin s0', 'begin quorum!', 'begin db!', 'begin s1'])
-})
-
-test('the end of a problem without room is left out, also if there is room again', async () => {
-  const { addAlerts, drain } = createQueue()
-  addAlerts(...Array.from({ length: 101 }, (_, index) => `begin s${index}`), 'begin late')
-  await drain()
-  addAlerts('end late', 'end s0')
-  assert.deepEqual((await drain()).slice(101), ['end s0'])
-})
-
-test('a problem without room that gets worse later begins with the new severity', async () => {
-  const { addAlerts, drain, sent } = createQueue()
-  addAlerts(...Array.from({ length: 101 }, (_, index) => `begin s${index}`), 'begin late')
-  await drain()
-  addAlerts('worse late', 'end late')
-  assert.deepEqual((await drain()).slice(101), ['begin late!', 'end late'])
-  assert.equal(sent.length, 103)
 })

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import * as fc from 'fast-check'
 import type { Alert } from '../../../../source/cli/commands/watch/alert.ts'
@@ -16,7 +16,6 @@ type Answer = 'takes' | 'fails' | 'hangs'
 function createQueue(answer: (message: string, second: number) => Answer, retryMs = 900_000) {
   const clock = new HeldClock()
   const attempts: { message: string; second: number; result: Answer }[] = []
-  const skipped: string[] = []
   const queue = new AlertQueue({
     send: ({ event, id, severity, text }) => {
       const [message, second] = [`${event} ${id}${severity === 'critical' ? '!' : ''}${text}`, clock.now() / 1000]
@@ -29,12 +28,10 @@ function createQueue(answer: (message: string, second: number) => Answer, retryM
     retryMs,
     clock,
     onAttempt: () => {},
-    onSkipped: ({ id }) => skipped.push(id),
   })
   return {
     queue,
     attempts,
-    skipped,
     add(...messages: string[]) {
       for (const message of messages) {
         const [, event, id, mark, text, causeId = null] = /^(\w+) (\w+)(!?)(#\d+|)(?: (\w+))?$/.exec(message) ?? []
@@ -54,21 +51,28 @@ function createQueue(answer: (message: string, second: number) => Answer, retryM
 
 const failUntil = (end: number) => (_: string, second: number) => (second < end ? 'fails' : 'takes')
 
-test('the pauses grow to a minute, and the last attempt is at the end of the time', async () => {
+test('the pauses grow to a minute, and the time for retries counts from each message', async () => {
   const { add, passUntil, attempts, queue } = createQueue(() => 'fails', 200_000)
+  const listSeconds = (wanted: string) => attempts.flatMap(({ message, second }) => (message === wanted ? second : []))
   add('begin api')
   assert.equal(queue.hasFailedMessage, false)
-  await passUntil(199)
+  await passUntil(130)
   assert.equal(queue.hasFailedMessage, true)
   add('end api')
   await passUntil(1000)
   assert.equal(queue.hasFailedMessage, false)
-  const seconds = [0, 2, 6, 14, 30, 62, 122, 182, 200]
+  assert.deepEqual(listSeconds('begin api'), [0, 2, 6, 14, 30, 62, 122, 130, 182, 242])
+  assert.deepEqual(listSeconds('end api'), [242, 302, 362])
+})
+
+test('a message whose time has passed behind another one gets one attempt', async () => {
+  const { add, passUntil, attempts } = createQueue(() => 'hangs', 20_000)
+  add('begin api', 'end api', 'begin api', 'end api')
+  await passUntil(1000)
   assert.deepEqual(
-    attempts.flatMap(({ message, second }) => (message === 'begin api' ? second : [])),
-    seconds,
+    attempts.map(({ message }) => message),
+    ['begin api', 'end api', 'begin api', 'end api'],
   )
-  assert.equal(attempts.at(-1)?.second, 400)
 })
 
 test('after its time, the alert of an open problem is tried once a minute, and counts as failed until it arrives', async () => {
@@ -79,7 +83,7 @@ test('after its time, the alert of an open problem is tried once a minute, and c
   await passUntil(1000)
   assert.deepEqual(
     attempts.map(({ second }) => second),
-    [0, 2, 6, 14, 20, 80, 140, 200],
+    [0, 2, 6, 14, 30, 62, 122, 182, 242],
   )
   assert.deepEqual([listArrived(), queue.hasFailedMessage], [['begin db!'], false])
 })
@@ -114,16 +118,6 @@ for (const answer of ['fails', 'hangs'] as const) {
     })
   }
 }
-
-test('overdue alerts take no room, and other messages keep their short pauses', async () => {
-  const { add, passUntil, attempts, skipped } = createQueue(() => 'fails', 20_000)
-  add(...Array.from({ length: 101 }, (_, index) => `begin w${index}`))
-  await passUntil(300)
-  add('begin db! w1')
-  await passUntil(306)
-  const seconds = attempts.flatMap(({ message, second }) => (message === 'begin db!' ? second : []))
-  assert.deepEqual([seconds, skipped], [[300, 302, 306], []])
-})
 
 test('other messages go before overdue ones', async () => {
   const { add, passUntil, attempts } = createQueue(message => (message.endsWith('!') ? 'hangs' : 'takes'), 20_000)
@@ -161,7 +155,7 @@ test('a message that always fails holds up no other problem', async () => {
   add('begin web')
   await passUntil(1000)
   const arrivals = attempts.flatMap(({ message, second, result }) => (result === 'takes' ? `${second} ${message}` : []))
-  assert.deepEqual(arrivals, ['100 begin web', '900 end api!'])
+  assert.deepEqual(arrivals, ['100 begin web', '902 end api!'])
 })
 
 for (const [when, second] of [
@@ -209,11 +203,63 @@ test('a node whose command hangs is repeated once when a service arrives, not fo
   )
 })
 
-test('the queue keeps its limit while the receiver is away', async () => {
-  const { add, passUntil, listArrived, skipped } = createQueue(failUntil(100))
-  for (let round = 0; round < 200; round++) add('begin api', 'end api')
+test('a new problem is sent, however many messages wait', async () => {
+  const { add, passUntil, listArrived } = createQueue(failUntil(100))
+  const messages = Array.from({ length: 150 }, (_, index) => `begin s${index}`)
+  add(...messages)
   await passUntil(200)
-  assert.deepEqual([listArrived().length, skipped.length], [102, 149])
+  assert.deepEqual(listArrived(), messages)
+})
+
+describe('a critical message behind failed ones of its problem', () => {
+  const takeCritical = (message: string) => (message.includes('!') ? 'takes' : 'fails')
+
+  for (const messages of [['begin web!'], ['begin web', 'worse web!']]) {
+    test(`arrives at once as a begin, and the older ones are dropped: ${messages.join(', ')}`, async () => {
+      const { add, passUntil, listArrived, attempts, queue } = createQueue(takeCritical)
+      add('begin web', 'end web')
+      await passUntil(100)
+      add(...messages)
+      await passUntil(100)
+      assert.deepEqual([listArrived(), queue.hasFailedMessage], [['begin web!'], false])
+      await passUntil(1000)
+      assert.equal(attempts.at(-1)?.message, 'begin web!')
+    })
+  }
+
+  test('is tried in each round, and its end follows', async () => {
+    const { add, passUntil, attempts, listArrived } = createQueue((message, second) =>
+      second < 200 ? 'fails' : takeCritical(message),
+    )
+    add('begin web', 'end web')
+    await passUntil(100)
+    add('begin web!', 'end web!')
+    await passUntil(1000)
+    const seconds = attempts.flatMap(({ message, second }) => (message === 'begin web!' ? second : []))
+    assert.deepEqual(seconds, [100, 122, 182, 242])
+    assert.deepEqual(listArrived(), ['begin web!', 'end web!'])
+  })
+
+  test('passes an end, which would close it afterwards', async () => {
+    const { add, passUntil, listArrived } = createQueue((message, second) =>
+      message.startsWith('end') && second < 200 ? 'fails' : 'takes',
+    )
+    add('begin web!', 'end web!')
+    await passUntil(100)
+    add('begin web!')
+    await passUntil(1000)
+    assert.deepEqual(listArrived(), ['begin web!', 'begin web!'])
+  })
+
+  test('follows them if the receiver has returned since the last round', async () => {
+    const { add, passUntil, listArrived } = createQueue(failUntil(100))
+    const earlier = ['begin web', 'end web', 'begin web!', 'end web!']
+    add(...earlier)
+    await passUntil(100)
+    add('begin web!')
+    await passUntil(100)
+    assert.deepEqual(listArrived(), [...earlier, 'begin web!'])
+  })
 })
 
 /** Each outage is followed by two minutes in which the receiver works. */
@@ -221,7 +267,7 @@ const outages = fc.array(
   fc.record({
     afterS: fc.integer({ min: 130, max: 400 }),
     seconds: fc.integer({ min: 1, max: 600 }),
-    answers: fc.array(fc.constantFrom<Answer>('fails', 'hangs'), { minLength: 1, maxLength: 3 }),
+    answers: fc.array(fc.constantFrom<Answer>('fails', 'fails', 'hangs'), { minLength: 1, maxLength: 3 }),
   }),
   { minLength: 1, maxLength: 5 },
 )
@@ -239,7 +285,7 @@ test('each begin and end arrives once and in order, if the receiver fails or han
   await fc.assert(
     fc.property(outages, steps, async (allOutages, allSteps) => {
       let calls = 0
-      const { add, passUntil, listArrived, skipped, queue } = createQueue((_, second) => {
+      const { add, passUntil, listArrived, queue } = createQueue((_, second) => {
         let end = 0
         for (const { afterS, seconds, answers } of allOutages) {
           end += afterS + seconds
@@ -247,6 +293,7 @@ test('each begin and end arrives once and in order, if the receiver fails or han
         }
         return 'takes'
       })
+      const mayHang = allOutages.some(({ answers }) => answers.includes('hangs'))
       const marks = new Map<string, string>()
       const added: string[] = []
       let now = 0
@@ -263,14 +310,19 @@ test('each begin and end arrives once and in order, if the receiver fails or han
       }
       await passUntil(now + 10_000)
       const arrived = listArrived()
-      assert.deepEqual([skipped, queue.hasFailedMessage], [[], false])
+      assert.equal(queue.hasFailedMessage, false)
       for (const id of ['w1', 'db', 'api', 'web']) {
         const [sent, got] = [added, arrived].map(all => all.filter(message => message.includes(` ${id}`)))
-        // A `worse` may arrive in place of its begin.
+        // A `worse` may arrive in place of its begin. The receiver may return while a command hangs, just in time for a critical one.
+        const findArrival = (message: string) => got.find(one => one.split('#')[1] === message.split('#')[1])
+        const isPassed = (index: number) =>
+          mayHang && /^(begin|worse) \w+!/.test(sent.slice(index).map(findArrival).find(Boolean) ?? '')
         const expected = sent.flatMap((message, index) => {
-          if (got.includes(message)) return message
-          if (message.startsWith('worse')) return message.replace('worse', 'begin')
-          return sent[index + 1]?.startsWith('worse') && !got.includes(sent[index + 1]) ? [] : message
+          if (findArrival(message) === undefined)
+            return isPassed(index) || sent[index + 1]?.startsWith('worse') ? [] : message
+          return message.startsWith('worse') && !got.includes(sent[index - 1]) && !got.includes(message)
+            ? message.replace('worse', 'begin')
+            : message
         })
         assert.deepEqual(got, expected)
       }
