@@ -13,20 +13,8 @@ import { formatKey, KEY_GROUP_TITLES } from '../../source/dashboard/state/key-gr
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
 import { findFiles, ROOT, readText } from '../helpers/project-files.ts'
 import { OPTIONAL_ENDPOINTS, REQUIRED_ENDPOINTS } from '../helpers/servers/socket-proxy.ts'
-import { findAll, readBlocks, readInlineCode } from './markdown.ts'
-import { DEVELOPER_PAGES, USER_PAGES } from './pages.ts'
-
-/** The rows below the header of the table between `<!-- NAME: … -->` and `<!-- /NAME -->`, on any page. */
-function findTable(name: string) {
-  const pattern = new RegExp(`(?<=<!-- ${name}: .*\\n.*\\n.*\\n)[\\s\\S]*?(?=\\n<!-- /${name} -->)`)
-  const page =
-    [...USER_PAGES, ...DEVELOPER_PAGES].find(page => pattern.test(readText(page))) ??
-    assert.fail(`No page has the table "${name}"`)
-  const [body = ''] = pattern.exec(readText(page)) ?? []
-  return { page, pattern, rows: body.split('\n').map(row => row.slice(2, -2).split(' | ')) }
-}
-
-const readFirstColumn = (name: string) => findTable(name).rows.map(([cell = '']) => readInlineCode(cell))
+import { findTable, readFirstColumn } from './find-table.ts'
+import { findAll, readBlocks } from './markdown.ts'
 
 /** `UPDATE=1` writes the rows into the page. */
 function assertGenerated(name: string, rows: readonly (readonly string[])[]): void {

@@ -33,6 +33,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'cli/commands/render',
     'cli/commands/watch/lost-node',
     'cli/commands/watch/patience',
+    'cli/commands/watch/second-cause',
     'connections/ssh-machines',
     'dashboard/cards',
     'dashboard/cloud-names',

@@ -186,7 +186,7 @@ export const formatStuckTask = (
 ): string =>
   `${name} is still ${capitalise(downReason.state)}${formatStartupState(downReason.state, formatNodeName(downReason.nodeId, cluster))}${formatStartupError(downReason.error)}`
 
-const formatFailure = (end: TaskEnd): string =>
+export const formatFailure = (end: TaskEnd): string =>
   end.error === '' && end.exitCode === null ? '' : shortenPullError(formatFailureReason(end))
 
 /** `22/24`. Tasks on a node that does not report may still run, so the number is a range then: `14-24/24`. */

@@ -2,7 +2,8 @@ import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../cluster/cluster.ts'
 import { findNotableNodes } from '../cluster/notable.ts'
 import { findMember } from '../cluster/quorum.ts'
-import { formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
+import { formatFailure, formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
+import { hasCondition, type SlotCondition } from '../cluster/slot-condition.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
 import { groupByOwner, listServicesWithFindings } from './broken-objects.ts'
 import { explainFinding } from './explain-finding.ts'
@@ -151,9 +152,9 @@ function describeServiceFindings(
 ): readonly ProblemLine[] {
   const isShortage = ({ kind }: Finding) => SHORTAGE_KINDS.has(kind) || (kind === 'crash-loop' && entry.isBelowTarget)
   const shortages = findings.filter(isShortage)
-  const [first] = shortages
+  const [first, ...others] = shortages
   return [
-    ...(first === undefined ? [] : [{ ...describeShortage(entry, first, cluster), kinds: listKinds(shortages) }]),
+    ...(first === undefined ? [] : [describeShortage(entry, [first, ...others], cluster)]),
     ...findings.filter(finding => !isShortage(finding)).map(finding => describeFinding(finding, cluster)),
   ]
 }
@@ -161,12 +162,18 @@ function describeServiceFindings(
 const SHORTAGE_KINDS: ReadonlySet<FindingKind> = new Set(['short', 'pending', 'stuck-task'])
 
 /** A job is not below its target while all its tasks are starting, although one of them may be stuck. */
-function describeShortage(entry: ClusterService, finding: Finding, cluster: Cluster): Omit<ProblemLine, 'kinds'> {
+function describeShortage(
+  entry: ClusterService,
+  findings: readonly [Finding, ...Finding[]],
+  cluster: Cluster,
+): ProblemLine {
+  const [finding] = findings
   const { severity, phase } = finding
   const [stuck] = findStuckSlots(entry, cluster.snapshot.takenAt)
-  const cause = stuck === undefined ? formatShortageCause(entry, cluster) : formatStuckTask(stuck, cluster)
+  const cause = stuck === undefined ? formatCauses(entry, findings, cluster) : formatStuckTask(stuck, cluster)
   return {
     severity,
+    kinds: listKinds(findings),
     kind: finding.kind,
     text: formatShortage(entry.service.name, {
       ...entry,
@@ -176,4 +183,14 @@ function describeShortage(entry: ClusterService, finding: Finding, cluster: Clus
     }),
     ...(phase === 'starting' && { isStarting: true }),
   }
+}
+
+/** Failures and a lack of nodes are separate causes, so both are named. A crash loop counts between its crashes too. */
+function formatCauses(entry: ClusterService, findings: readonly Finding[], cluster: Cluster): string {
+  const formatCauseOf = (...conditions: readonly SlotCondition[]): string =>
+    formatShortageCause({ ...entry, slots: entry.slots.filter(slot => hasCondition(slot, conditions)) }, cluster)
+  const loop = findings.find(finding => finding.kind === 'crash-loop')
+  const failure = formatCauseOf('failing', 'ended') || (loop === undefined ? '' : formatFailure(loop.end))
+  if (failure === '') return formatShortageCause(entry, cluster)
+  return [failure, formatCauseOf('waiting', 'unknown')].filter(Boolean).join('; ')
 }

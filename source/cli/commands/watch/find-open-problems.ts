@@ -11,7 +11,6 @@ import { findAwaitedManager } from '../../../dashboard/state/planned-outage.ts'
 import type { Settings, State } from '../../../dashboard/state/state.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { findMember } from '../../../swarm/cluster/quorum.ts'
 import { type EngineProblem, isCountedLogin, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
 import { type Blocker, findBlockers } from '../../../swarm/doctor/blockers.ts'
@@ -27,7 +26,7 @@ import {
 import { explainNeededManagers, formatKindAndName } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
 import { joinSummary, listAbsentManagers, listFailureClues, listNodeEffects, listServiceClauses } from './summary.ts'
-import { followCrashLoops, isNormalStart, isOnlyRecycling, onlyWaitsForLostNodes } from './unsettled-services.ts'
+import { followCrashLoops, isNormalStart, isOnlyRecycling, judgeService } from './unsettled-services.ts'
 
 /**
  * The returned function finds the problems in each state of the program. It returns null for a state without new data.
@@ -116,8 +115,7 @@ function findProblems(
       text: joinClauses(...all.map(({ text }) => text), maintenance),
       summary: joinSummary(maintenance, ...listSummaryClauses(all, state, blockers, cluster)),
       minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
-      ...(entry !== undefined && hasTaskStuckOnError(entry) && { hasTaskStuckOnError: true }),
-      ...(entry !== undefined && onlyWaitsForLostNodes(all, entry, state) && { isDeferred: true }),
+      ...(entry !== undefined && judgeService(all, entry, state)),
       ...(cause && { causeKey: nodeKey(cause.node.id) }),
     }
   })

@@ -18,16 +18,21 @@ export type OpenProblem = {
   readonly subject?: SwarmProblemObject
   /** The key of the node that a service waits for. */
   readonly causeKey?: string
-  /** Applies even if the user chose a shorter duration. Left out: 0. */
+  /**
+   * No alert begins before this time, even if the user chose a shorter one. Infinite while Swarm is about to repair the
+   * problem: the time still counts, in case the repair fails. Left out: 0.
+   */
   readonly minDurationMs?: number
-  /** Swarm is about to repair it, so no alert begins. The time still counts, in case the repair fails. */
-  readonly isDeferred?: boolean
   /** How long it had lasted when it was found. Left out: 0. */
   readonly lastedMs?: number
   /** For missing data: it is reported even if another cause of missing data has been. */
   readonly needsOwnAlert?: boolean
   /** An error holds a task of the service. It can appear minutes after an alert that read like a slow start. */
   readonly hasTaskStuckOnError?: boolean
+  /** Tasks of the service crash, or have paused its update. */
+  readonly hasFailures?: boolean
+  /** An update is the cause, so failures that follow belong to the same deploy. */
+  readonly isDeploy?: boolean
 }
 
 /** The problems of the swarm at one time. */
@@ -48,7 +53,7 @@ export type Observation = {
   readonly data: 'current' | 'resumed' | 'missing'
 }
 
-/** Something to report. `worse`: a degraded object has become critical, or an error has begun to hold a task. */
+/** Something to report. `worse`: a degraded object has become critical, or a service has a new cause. */
 export type ProblemChange = {
   readonly event: 'begin' | 'worse' | 'end'
   /** For `end`: as it was reported before, unless it has an end text. */
@@ -110,12 +115,22 @@ const findCauseKey = (change: ProblemChange | null): string | undefined =>
 type Followed = {
   readonly any: Period | null
   readonly critical: Period | null
+  readonly failing: Period | null
   /** The object's problem as last seen with each severity. */
   readonly latest: Readonly<Partial<Record<AlertSeverity, OpenProblem>>>
   readonly reported: OpenProblem | null
+  /** A message of the open alert was about failing tasks, or about the deploy that has started them. */
+  readonly areFailuresReported: boolean
 }
 
-const UNKNOWN: Followed = { any: null, critical: null, latest: {}, reported: null }
+const UNKNOWN: Followed = {
+  any: null,
+  critical: null,
+  failing: null,
+  latest: {},
+  reported: null,
+  areFailuresReported: false,
+}
 
 type Timing = Pick<Observation, 'now' | 'time' | 'data'> & { readonly forMs: number; readonly isHeld: boolean }
 
@@ -126,20 +141,34 @@ function follow(
 ): { readonly after: Followed; readonly change: ProblemChange | null } {
   const any = followPeriod(before.any, problem, timing)
   const critical = followPeriod(before.critical, problem?.severity === 'critical' ? problem : null, timing)
+  const failing = followPeriod(before.failing, problem?.hasFailures ? problem : null, timing)
   const latest = problem === null ? before.latest : { ...before.latest, [problem.severity]: problem }
-  const after = { any, critical, latest, reported: before.reported }
+  const after = { ...before, any, critical, failing, latest }
   const [was, is] = [severityToReport(before), severityToReport(after)]
   if (is === null && was !== null) {
     const ended = { ...UNKNOWN, any, critical: critical && { ...critical, isReported: false } }
     return { after: ended, change: changeOf('end', before.reported, before.any, timing) }
   }
-  const isNewlyStuck = problem?.severity === was && problem.hasTaskStuckOnError && !before.reported?.hasTaskStuckOnError
-  const isUnchanged = (is === was || was === 'critical') && !isNewlyStuck
-  if (is === null || isUnchanged) return { after, change: null }
-  const reported = latest[is] ?? problem
+  const isWorse = is !== was && was !== 'critical'
+  const isNews = isWorse || (problem?.severity === was && hasNewCause(problem, after))
+  const current = is === null ? undefined : latest[is]
+  if (current === undefined || !isNews) return { after, change: null }
+  // An alert stays critical, so that a command that takes only critical messages gets its end.
+  const reported =
+    before.reported?.severity === 'critical' ? { ...current, severity: before.reported.severity } : current
+  const areFailuresReported = before.areFailuresReported || coversFailures(current)
   const change = changeOf(was === null ? 'begin' : 'worse', reported, any, timing)
-  return { after: { ...after, reported }, change }
+  return { after: { ...after, reported, areFailuresReported }, change }
 }
+
+/** Whether a task has become stuck on an error, or tasks keep failing while the alert is about something else. */
+function hasNewCause(problem: OpenProblem, { failing, reported, areFailuresReported }: Followed): boolean {
+  if (problem.hasTaskStuckOnError && !reported?.hasTaskStuckOnError) return true
+  return problem.hasFailures === true && failing?.isReported === true && !areFailuresReported
+}
+
+const coversFailures = ({ hasFailures, isDeploy, hasTaskStuckOnError }: OpenProblem): boolean =>
+  Boolean(hasFailures || isDeploy || hasTaskStuckOnError)
 
 /** Null while the problem has not lasted long enough. */
 function severityToReport({ any, critical }: Followed): AlertSeverity | null {
@@ -172,10 +201,10 @@ type Period = {
 function followPeriod(before: Period | null, problem: OpenProblem | null, timing: Timing): Period | null {
   if (problem === null) return before === null ? null : interruptPeriod(before, timing)
   const { now, time, forMs } = timing
-  const { minDurationMs = 0, lastedMs = 0, isDeferred } = problem
+  const { minDurationMs = 0, lastedMs = 0 } = problem
   const begun = { since: now - lastedMs, startedAt: time - lastedMs, isReported: false, quietMs: before?.quietMs ?? 0 }
   const period = { ...(before !== null && isContinued(before, timing) ? before : begun), goneAt: null }
-  if (period.isReported || isDeferred || now - period.since < Math.max(forMs, minDurationMs)) return period
+  if (period.isReported || now - period.since < Math.max(forMs, minDurationMs)) return period
   const quietMs = period.quietMs === 0 ? QUIET_MS : Math.min(2 * period.quietMs, MAX_QUIET_MS)
   return { ...period, isReported: true, quietMs }
 }

@@ -45,7 +45,7 @@ export function onReadingReceived(
     tasksAgeMs: received.tasksAgeMs ?? 0,
   }
   const previous = state.swarm.reading?.cluster ?? null
-  const taskHistory = state.settings.hasHistory === false ? state.swarm.taskHistory : extendHistory(state, reading)
+  const taskHistory = extendHistory(state, reading)
   const events =
     previous === null ? [] : findSwarmEvents(previous, cluster, task => withObservedHistory(taskHistory, task))
   const hasNewNames = taskHistory.nodeNames !== state.swarm.taskHistory.nodeNames
@@ -60,11 +60,12 @@ export function onReadingReceived(
   return andThen(follow(finishReading(updated), state, cluster), findHostsIfManagersChanged)
 }
 
+/** Without a history, no tasks are compared. The absences of nodes are still needed: they show a node that keeps failing. */
 function extendHistory(
-  { swarm, settings: { intervalMs }, now }: State,
+  { swarm, settings: { intervalMs, hasHistory = true }, now }: State,
   { cluster, roundTripMs }: Reading,
 ): TaskHistory {
-  const previous = swarm.reading?.cluster ?? null
+  const previous = hasHistory ? (swarm.reading?.cluster ?? null) : null
   const sinceLastMs = now - (swarm.reading?.receivedAt ?? now)
   const arrival = { link: swarm.polling.link, roundTripMs, sinceLastMs, intervalMs }
   const history = addGap(swarm.taskHistory, arrival, previous, cluster)

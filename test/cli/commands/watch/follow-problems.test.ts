@@ -24,6 +24,10 @@ const OBSERVATIONS: Readonly<Record<string, Pick<Observation, 'problems' | 'data
   '.': { problems: [], data: 'current' },
   d: { problems: [problemOf('degraded')], data: 'current' },
   C: { problems: [problemOf('critical')], data: 'current' },
+  f: { problems: [{ ...problemOf('degraded'), hasFailures: true }], data: 'current' },
+  F: { problems: [{ ...problemOf('critical'), hasFailures: true }], data: 'current' },
+  u: { problems: [{ ...problemOf('degraded'), isDeploy: true }], data: 'current' },
+  s: { problems: [{ ...problemOf('degraded'), hasTaskStuckOnError: true }], data: 'current' },
   h: { problems: [], data: 'current', heldKeys: new Set(['api']) },
   '?': { problems: [], data: 'missing' },
   r: { problems: [problemOf('degraded')], data: 'resumed' },
@@ -78,6 +82,28 @@ describe('a problem is reported', () => {
     ]
   for (const [name, timeline, changes, forSeconds] of table) {
     test(name, () => assert.deepEqual(changesIn(timeline, forSeconds), changes))
+  }
+})
+
+describe('failing tasks', () => {
+  const table = [
+    ['are news when they have lasted as long', 'd7 f7 d20 f20', ['30 begin degraded', '65 worse degraded']],
+    ['are no news if they are over before', 'd7 f6 d20', ['30 begin degraded']],
+    ['are no news after an alert about them', 'f7 d20 f20', ['30 begin degraded']],
+    ['are no news after an alert about their deploy', 'u7 f20', ['30 begin degraded']],
+    ['are no news after an alert about a stuck task', 's7 f20', ['30 begin degraded']],
+    ['share the message that makes the alert critical', 'd7 F20', ['30 begin degraded', '65 worse critical']],
+    ['are no news after a later message without them', 'f7 C7 F20', ['30 begin degraded', '65 worse critical']],
+    ['leave a critical alert critical', 'C7 d7 f7 .7', ['30 begin critical', '100 worse critical', '135 end critical']],
+    [
+      'are news again in the next alert',
+      'f7 .7 d7 f7',
+      ['30 begin degraded', '65 end degraded', '100 begin degraded', '135 worse degraded'],
+    ],
+  ]
+  for (const [name, counts, changes] of table) {
+    const timeline = counts.replaceAll(/(\S)(\d+) ?/g, (_, sign, count) => times(Number(count), sign))
+    test(name, () => assert.deepEqual(changesIn(timeline), changes))
   }
 })
 

@@ -1,0 +1,132 @@
+import assert from 'node:assert/strict'
+import { describe, type TestContext, test } from 'node:test'
+import { Onlookers } from '../../../helpers/dashboard/onlookers.ts'
+import { withContainer } from '../../../helpers/operations/command-plans.ts'
+import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+
+const crashesAfter = (ms: number) => ({ exit: { chance: 1, afterMs: [ms, ms], code: 1 } })
+
+const IMAGES = {
+  'crash:1s': crashesAfter(1000),
+  'crash:25s': crashesAfter(25_000),
+  'crash:70s': crashesAfter(70_000),
+  'missing:1': { isMissing: true },
+  'missing:slow': { isMissing: true, pullMs: [90_000, 90_000] },
+  'late:1': { startMs: [90_000, 90_000], ...crashesAfter(1000) },
+  'slow:1': { startMs: [50_000, 50_000] },
+}
+
+/** One manager and three workers. `proxy` has a replica on each node. */
+function start(context: TestContext, options = {}, change = spec => spec): Onlookers {
+  const swarm = simulatedSwarm({ managers: 1, workers: 3, images: IMAGES })
+  swarm.create(change(serviceSpec('proxy', { replicas: 4, maxReplicasPerNode: 1, ...options })))
+  swarm.pass(120_000)
+  return new Onlookers(context, swarm).pass(5, 5)
+}
+
+function loseNode(seen: Onlookers, node = 'node4'): Onlookers {
+  seen.swarm.strike(node, 'poweroff')
+  return seen.pass(90, 5)
+}
+
+function deploy(seen: Onlookers, Image: string, seconds = 400): Onlookers {
+  seen.swarm.changeService('proxy', withContainer({ Image }))
+  return seen.pass(seconds, 5)
+}
+
+const listNotices = ({ notices }: Onlookers) => notices.filter(({ alert }) => alert.object === 'service proxy')
+const listEvents = (seen: Onlookers) => listNotices(seen).map(({ alert }) => `${alert.event} ${alert.severity}`)
+
+describe('a service whose alert is about a lost node', () => {
+  for (const [kind, options] of [
+    ['update-paused', { update: { Parallelism: 2 } }],
+    ['crash-loop', { update: { Parallelism: 2, FailureAction: 'continue' } }],
+    ['short', { update: { Parallelism: 2, FailureAction: 'continue' }, restart: { MaxAttempts: 1 } }],
+  ]) {
+    test(`gets one more message when its tasks fail: ${kind}`, context => {
+      const seen = deploy(loseNode(start(context, options)), 'crash:1s')
+      const [, worse, ...later] = listNotices(seen).map(({ alert }) => alert)
+      assert.equal(worse.event, 'worse')
+      assert.ok(worse.kinds.includes(kind), worse.kinds.join())
+      assert.match(worse.summary, /non-zero exit/)
+      assert.deepEqual(
+        later.filter(({ severity }) => severity === worse.severity),
+        [],
+      )
+    })
+  }
+
+  for (const image of ['crash:1s', 'crash:70s']) {
+    for (const node of ['node2', 'node3', 'node4']) {
+      test(`gets both causes in that message, whichever slot waits: ${image} without ${node}`, context => {
+        const seen = start(context, { update: { Parallelism: 2, FailureAction: 'continue' } })
+        const { alert } = listNotices(deploy(loseNode(seen, node), image))[1]
+        assert.match(
+          alert.text,
+          new RegExp(`^proxy: \\d of 4 running; task: non-zero exit \\(1\\); ${node} is down, and the limit`),
+        )
+      })
+    }
+  }
+
+  test('gets no message for a good deploy, or when the node returns', context => {
+    const seen = deploy(loseNode(start(context, { update: { Parallelism: 2 } })), 'slow:1')
+    seen.swarm.strike('node4', 'start')
+    assert.deepEqual(listEvents(seen.pass(300, 5)), ['begin degraded', 'end degraded'])
+  })
+
+  test('gets no message for a bad deploy that is repaired within the time of --for', context => {
+    const seen = deploy(loseNode(start(context, { update: { Parallelism: 2 } })), 'crash:1s', 15)
+    assert.deepEqual(listEvents(deploy(seen, 'good:1')), ['begin degraded'])
+  })
+})
+
+describe('one bad deploy sends one message, unless it later becomes critical:', () => {
+  for (const image of ['crash:1s', 'crash:25s', 'missing:1', 'missing:slow', 'late:1']) {
+    for (const replicas of [1, 4]) {
+      test(`${image} with ${replicas} of 4 nodes`, context => {
+        const events = listEvents(deploy(start(context, { replicas }), image)).join(', ')
+        assert.match(
+          events,
+          replicas === 4 ? /^begin degraded(, worse critical)?$/ : /^(begin degraded, worse|begin) critical$/,
+        )
+      })
+    }
+  }
+})
+
+describe('a service with a replica on each node names the node that it lacks', () => {
+  const Ports = [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: 80, PublishMode: 'host' }]
+  const limits = {
+    'the limit of 1 replica per node': [{}],
+    'no node has room': [{ maxReplicasPerNode: 0, memoryBytes: 5e9 }],
+    'port 80': [{ maxReplicasPerNode: 0 }, spec => ({ ...spec, EndpointSpec: { Mode: 'vip', Ports } })],
+  }
+  const losses = {
+    'node4 is down': swarm => swarm.strike('node4', 'poweroff'),
+    'node4 is drained': swarm => swarm.changeNode('node4', { Availability: 'drain' }),
+    'node1 is drained': swarm => swarm.changeNode('node1', { Availability: 'drain' }),
+  }
+  for (const [limit, setup] of Object.entries(limits)) {
+    for (const [loss, lose] of Object.entries(losses)) {
+      test(`${loss}, and ${limit}`, context => {
+        const seen = start(context, ...setup)
+        lose(seen.swarm)
+        const [{ alert }] = listNotices(seen.pass(70, 5))
+        assert.ok(alert.text.startsWith(`proxy: 3 of 4 running; ${loss}, and ${limit}`), alert.text)
+        assert.match(seen.screen(), new RegExp(`▲ proxy .* ${loss}, and ${limit}`))
+      })
+    }
+  }
+
+  test('but not a drained manager that it has never used, or a node that is too small', context => {
+    const swarm = simulatedSwarm({ managers: 1, workers: 2 })
+    swarm.changeNode('node1', { Availability: 'drain' })
+    swarm.create(serviceSpec('proxy', { replicas: 3, maxReplicasPerNode: 1 }))
+    const seen = new Onlookers(context, swarm).pass(40, 5)
+    assert.match(seen.notices[0].alert.text, /^proxy: 2 of 3 running; the limit of 1 replica/)
+    swarm.changeNode('node3', { Availability: 'drain' })
+    swarm.create(serviceSpec('huge', { memoryBytes: 100e9 }))
+    assert.match(seen.pass(40, 5).notices[1].alert.text, /^huge: 0 of 1 running; no node has room/)
+  })
+})
