@@ -177,7 +177,7 @@ export const FLAGS = {
     needs: 'watch --on-trouble',
     example: 'swarmtop watch --on-trouble COMMAND --retry 1h',
     valueHint: 'a duration, as in --retry 1h',
-    help: 'repeat a failed --on-trouble command for this long, 0 to 24h (default 24h); 0 sends each alert once',
+    help: 'repeat a failed --on-trouble command for this long, and while its problem is open; 0 to 24h (default 24h); 0 sends each alert once',
     summary: 'repeat a failed command for this long',
   },
   heartbeat: {

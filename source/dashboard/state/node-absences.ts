@@ -17,9 +17,11 @@ type Absence = {
   readonly since: number
   /** `null` while the node is away. */
   readonly until: number | null
+  /** The node was drained when it left, as in a maintenance. */
+  readonly wasDrained?: true
 }
 
-type NodeStatus = Pick<Node, 'id' | 'state' | 'stateMessage' | 'manager' | 'updatedAt'>
+type NodeStatus = Pick<Node, 'id' | 'state' | 'stateMessage' | 'manager' | 'availability' | 'updatedAt'>
 
 /**
  * The absences after one more reading; the same object if nothing changed.
@@ -38,7 +40,7 @@ export function updateNodeAbsences(
   }
   const { unsettled, removed } = compareWithNodes(nodes, known)
   for (const node of unsettled) store(node.id, updateAbsences(known.get(node.id) ?? NO_ABSENCES, node, takenAt))
-  for (const id of removed) store(id, addAbsence(absences.get(id) ?? NO_ABSENCES, 'down', takenAt))
+  for (const id of removed) store(id, addAbsence(absences.get(id) ?? NO_ABSENCES, { kind: 'down', since: takenAt }))
   if (removed.length > MAX_REMOVED_NODES) {
     const left = copies.mutableMap(absences)
     for (const id of removed.slice(0, removed.length - MAX_REMOVED_NODES)) left.delete(id)
@@ -71,7 +73,8 @@ function updateAbsences(known: readonly Absence[], node: NodeStatus, takenAt: nu
   if (node.state !== 'ready') {
     const kind = node.state === 'down' ? 'down' : isAwaitingFirstReport(node, takenAt) ? 'doubted' : 'unreached'
     const hasMissedLeader = kind === 'down' && node.stateMessage.includes('"unknown" state') && node.updatedAt > 0
-    return addAbsence(known, kind, node.updatedAt - (hasMissedLeader ? FIRST_REPORT_MS : 0))
+    const since = node.updatedAt - (hasMissedLeader ? FIRST_REPORT_MS : 0)
+    return addAbsence(known, { kind, since, ...(node.availability === 'drain' && { wasDrained: true }) })
   }
   const last = known.at(-1)
   return last?.until === null ? known.with(-1, { ...last, until: Math.max(takenAt, node.updatedAt) }) : known
@@ -80,20 +83,21 @@ function updateAbsences(known: readonly Absence[], node: NodeStatus, takenAt: nu
 /** A new leader waits this long for a node, and says so when it marks the node as down. */
 const FIRST_REPORT_MS = 30_000
 
-function addAbsence(known: readonly Absence[], kind: Absence['kind'], since: number): readonly Absence[] {
+function addAbsence(known: readonly Absence[], absence: Omit<Absence, 'until'>): readonly Absence[] {
+  const { kind } = absence
   const last = known.at(-1)
-  if (last?.until !== null) return [...known, { kind, since, until: null }].slice(-MAX_ABSENCES_PER_NODE)
+  if (last?.until !== null) return [...known, { ...absence, until: null }].slice(-MAX_ABSENCES_PER_NODE)
   // Another election is no sign of life.
   const isWorse = kind !== last.kind && kind !== 'doubted' && last.kind !== 'down'
   return isWorse ? known.with(-1, { ...last, kind }) : known
 }
 
-/** The starts of the absences in which a node was down, for the nodes that have some. */
+/** The starts of the absences in which a node was down without a drain, for the nodes that have some. */
 export const listOutages = memoize(
   (absences: NodeAbsences): ReadonlyMap<string, readonly number[]> =>
     new Map(
       [...absences].flatMap(([id, ofNode]) => {
-        const times = ofNode.flatMap(({ kind, since }) => (kind === 'down' ? since : []))
+        const times = ofNode.flatMap(({ kind, since, wasDrained }) => (kind === 'down' && !wasDrained ? since : []))
         return times.length === 0 ? [] : [[id, times]]
       }),
     ),

@@ -66,7 +66,7 @@ const TASK_HISTORY_LIMITS: TaskHistoryLimits = { totalTasks: 20_000, tasksPerSlo
 
 /**
  * Updates the history after a reading. Returns the same object if nothing changed. `before`: `null` for the first
- * reading.
+ * reading, or to follow only the nodes.
  */
 export function updateTaskHistory(
   history: TaskHistory,

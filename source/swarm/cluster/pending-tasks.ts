@@ -59,17 +59,20 @@ export function listRejectedNodes(service: Service, tasks: readonly Task[], clus
   const { listObstacles } = preparePipeline(readTaskNeeds(service, first, cluster), viewCluster(cluster))
   const nodes =
     first.nodeId === '' ? cluster.nodes : [...new Set(tasks.flatMap(task => listNodesForTask(task, cluster)))]
-  const checked = nodes.map(node => ignoreLostTask({ node, obstacles: listObstacles(node) }, service))
+  const checked = nodes.map(node => ignoreLostTask({ node, obstacles: listObstacles(node) }, first))
   if (checked.some(({ obstacles }) => obstacles.length === 0)) return []
   const matching = checked.filter(({ obstacles }) => !obstacles.some(({ kind }) => kind === 'constraint'))
   return matching.length > 0 ? matching : checked
 }
 
 /** A task on a node that is down holds its port and its reservation, but only until the node is back. */
-function ignoreLostTask({ node, obstacles }: RejectedNode, service: Service): RejectedNode {
+function ignoreLostTask({ node, obstacles }: RejectedNode, { serviceId, reservation }: Task): RejectedNode {
+  const { state, capacity } = node.node
+  const isLargeEnough = reservation.nanoCpus <= capacity.nanoCpus && reservation.memoryBytes <= capacity.memoryBytes
   const hasLostTask =
-    node.node.state === 'down' && node.tasks.some(task => task.serviceId === service.id && holdsResources(task.state))
-  return { node, obstacles: hasLostTask ? obstacles.filter(({ kind }) => !ROOM_OBSTACLES.includes(kind)) : obstacles }
+    state === 'down' && node.tasks.some(task => task.serviceId === serviceId && holdsResources(task.state))
+  if (!hasLostTask || !isLargeEnough) return { node, obstacles }
+  return { node, obstacles: obstacles.filter(({ kind }) => !ROOM_OBSTACLES.includes(kind)) }
 }
 
 export const ROOM_OBSTACLES: readonly PlacementObstacle['kind'][] = ['cpu', 'memory', 'generic', 'port', 'max-replicas']

@@ -20,7 +20,7 @@ import {
 } from './finding.ts'
 import { formatSubjects, nodeSubject } from './subject.ts'
 
-/** Finds nodes that go down again and again. A drained node is left out, because a maintenance may restart it often. */
+/** Finds nodes that go down again and again. A drained node is left out, because its outages do no harm. */
 export function checkOutages({ nodeById, snapshot }: Cluster, { outages }: DiagnosisContext): readonly CheckResult[] {
   const now = snapshot.takenAt
   const subjects = [...outages.keys()]

@@ -10,8 +10,11 @@ import type { Reading } from '../../../dashboard/state/observations.ts'
 import { findAwaitedManager } from '../../../dashboard/state/planned-outage.ts'
 import type { Settings, State } from '../../../dashboard/state/state.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
-import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
+import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { findMember } from '../../../swarm/cluster/quorum.ts'
+import { hasCrashed } from '../../../swarm/cluster/service-kind.ts'
+import { judgeSlot } from '../../../swarm/cluster/slot-condition.ts'
 import { type EngineProblem, isCountedLogin, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
 import { type Blocker, findBlockers } from '../../../swarm/doctor/blockers.ts'
 import { findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
@@ -25,8 +28,15 @@ import {
 } from '../../../swarm/doctor/verdict.ts'
 import { explainNeededManagers, formatKindAndName } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
-import { joinSummary, listAbsentManagers, listFailureClues, listNodeEffects, listServiceClauses } from './summary.ts'
-import { followCrashLoops, isNormalStart, isOnlyRecycling, judgeService } from './unsettled-services.ts'
+import {
+  isReplacingTasks,
+  joinSummary,
+  listAbsentManagers,
+  listFailureClues,
+  listNodeEffects,
+  listServiceClauses,
+} from './summary.ts'
+import { followCrashLoops, isNormalStart, isOnlyRecycling, onlyWaitsForLostNodes } from './unsettled-services.ts'
 
 /**
  * The returned function finds the problems in each state of the program. It returns null for a state without new data.
@@ -66,6 +76,7 @@ export function createProblemFinder(machine: string, forMs: number): (state: Sta
     const heldKeys = new Set([
       ...held.map(({ service }) => nameKey('service', service.name, cluster)),
       ...unknownNodes.map(({ node }) => nodeKey(node.id)),
+      ...cluster.nodes.flatMap(({ node, isAbsent }) => (isAbsent ? flappingKey(node.id) : [])),
     ])
     return { now, time: state.now, data, problems, heldKeys, endTexts: explainRemainingData(findings, cluster) }
   }
@@ -77,8 +88,8 @@ const MAX_SILENCE_MS = MINUTE_MS
 const MAX_COUNTED_WAIT_MS = 5000
 
 /**
- * One problem for each object, with its worst severity and all texts, and one for left data. Disks are left out, as by
- * `status`. `starting`: the services whose only problem is a normal start.
+ * One problem for each object, with its worst severity and all texts. Left data and a flapping node get one more. Disks are
+ * left out, as by `status`. `starting`: the services whose only problem is a normal start.
  */
 function findProblems(
   state: State,
@@ -91,6 +102,7 @@ function findProblems(
     listSwarmProblems(cluster, findings).filter(one => one.severity !== 'advice' || isSilentNode(one, cluster)),
     ({ object, kind }) => {
       if (object.kind === 'quorum') return quorumKey(state, machine)
+      if (kind === 'node-flapping') return flappingKey(findObjectId(object))
       return kind === 'data-left' && 'name' in object ? dataKey(object.name, cluster) : keyOf(object, cluster)
     },
   )
@@ -106,21 +118,40 @@ function findProblems(
     const node = subject.kind === 'quorum' ? findAwaitedManager(state) : (cause ?? cluster.nodeById.get(id))
     const maintenance = explainMaintenance(node ?? null)
     const entry = worst.kind === 'data-left' ? undefined : cluster.serviceById.get(id)
+    const kinds = [...new Set(all.flatMap(problem => problem.kinds))]
     return {
       key,
       severity: worst.severity === 'critical' ? 'critical' : 'degraded',
       subject,
       object: formatKindAndName(subject),
-      kinds: [...new Set(all.flatMap(({ kinds }) => kinds))],
+      kinds,
       text: joinClauses(...all.map(({ text }) => text), maintenance),
       summary: joinSummary(maintenance, ...listSummaryClauses(all, state, blockers, cluster)),
-      minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
-      ...(entry !== undefined && judgeService(all, entry, state)),
+      minDurationMs: findMinDurationMs(all, entry, state),
+      ...(entry !== undefined && judgeFailures(kinds, entry)),
       ...(cause && { causeKey: nodeKey(cause.node.id) }),
     }
   })
   const starting = starts.flatMap(([, [first]]) => cluster.serviceById.get(findObjectId(first?.object)) ?? [])
   return { problems, starting }
+}
+
+/** `entry`: the service of the problems, if they have one. */
+function findMinDurationMs(problems: readonly SwarmProblem[], entry: ClusterService | undefined, state: State): number {
+  if (entry !== undefined) return onlyWaitsForLostNodes(problems, entry, state) ? Number.POSITIVE_INFINITY : 0
+  return problems[0]?.object.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0
+}
+
+function judgeFailures(
+  kinds: readonly ProblemKind[],
+  entry: ClusterService,
+): Pick<OpenProblem, 'hasTaskStuckOnError' | 'keepsFailing' | 'coversFailures'> {
+  const isGivenUp = (slot: Slot): boolean =>
+    judgeSlot(slot) === 'ended' && slot.tasks[0] !== undefined && hasCrashed(slot.tasks[0], entry.kind)
+  const keepsFailing = kinds.includes('crash-loop') || kinds.includes('update-paused') || entry.slots.some(isGivenUp)
+  const isStuck = hasTaskStuckOnError(entry)
+  const hasFailed = keepsFailing || isStuck || entry.slots.some(slot => judgeSlot(slot) === 'failing')
+  return { hasTaskStuckOnError: isStuck, keepsFailing, coversFailures: hasFailed || isReplacingTasks(entry) }
 }
 
 /** Whether the problem is the tip about a node that does not report its tasks. An unreachable manager needs no second line. */
@@ -150,6 +181,9 @@ const findObjectId = (object: SwarmProblemObject | undefined): string => (object
 
 /** Left data has its own alert. It usually follows an outage of the service, whose alert would hide it. */
 const dataKey = (service: string, cluster: Cluster): string => nameKey('data', service, cluster)
+
+/** A flapping node has its own alert too. It lasts half an hour, and would hide that the node stays down. */
+const flappingKey = (nodeId: string): string => `flapping ${nodeId}`
 
 /** The alert about left data ends after an hour, also if the service has not returned. */
 function explainRemainingData(findings: readonly Finding[], cluster: Cluster): ReadonlyMap<string, string> {

@@ -29,10 +29,10 @@ export type OpenProblem = {
   readonly needsOwnAlert?: boolean
   /** An error holds a task of the service. It can appear minutes after an alert that read like a slow start. */
   readonly hasTaskStuckOnError?: boolean
-  /** Tasks of the service crash, or have paused its update. */
-  readonly hasFailures?: boolean
-  /** An update is the cause, so failures that follow belong to the same deploy. */
-  readonly isDeploy?: boolean
+  /** The service has a crash loop, a paused update, or a crashed task that Swarm does not restart. */
+  readonly keepsFailing?: boolean
+  /** A task has failed, or an update is starting new ones. Failures that follow are then no news. */
+  readonly coversFailures?: boolean
 }
 
 /** The problems of the swarm at one time. */
@@ -119,7 +119,7 @@ type Followed = {
   /** The object's problem as last seen with each severity. */
   readonly latest: Readonly<Partial<Record<AlertSeverity, OpenProblem>>>
   readonly reported: OpenProblem | null
-  /** A message of the open alert was about failing tasks, or about the deploy that has started them. */
+  /** A message has covered the failures of the service. They are news again after they have ended. */
   readonly areFailuresReported: boolean
 }
 
@@ -141,34 +141,33 @@ function follow(
 ): { readonly after: Followed; readonly change: ProblemChange | null } {
   const any = followPeriod(before.any, problem, timing)
   const critical = followPeriod(before.critical, problem?.severity === 'critical' ? problem : null, timing)
-  const failing = followPeriod(before.failing, problem?.hasFailures ? problem : null, timing)
+  const failing = followPeriod(before.failing, problem?.keepsFailing ? problem : null, timing)
   const latest = problem === null ? before.latest : { ...before.latest, [problem.severity]: problem }
-  const after = { ...before, any, critical, failing, latest }
+  const haveFailuresEnded = failing === null && problem?.coversFailures === false
+  const areFailuresReported = before.areFailuresReported && !haveFailuresEnded
+  const after = { any, critical, failing, latest, reported: before.reported, areFailuresReported }
   const [was, is] = [severityToReport(before), severityToReport(after)]
   if (is === null && was !== null) {
     const ended = { ...UNKNOWN, any, critical: critical && { ...critical, isReported: false } }
     return { after: ended, change: changeOf('end', before.reported, before.any, timing) }
   }
-  const isWorse = is !== was && was !== 'critical'
-  const isNews = isWorse || (problem?.severity === was && hasNewCause(problem, after))
-  const current = is === null ? undefined : latest[is]
-  if (current === undefined || !isNews) return { after, change: null }
+  const hasRisen = is !== was && was !== 'critical'
+  const hasNewCause = problem?.severity === was && isNewCause(problem, after)
+  const news = is !== null && (hasRisen || hasNewCause) ? latest[is] : undefined
+  if (news === undefined) return { after, change: null }
   // An alert stays critical, so that a command that takes only critical messages gets its end.
-  const reported =
-    before.reported?.severity === 'critical' ? { ...current, severity: before.reported.severity } : current
-  const areFailuresReported = before.areFailuresReported || coversFailures(current)
-  const change = changeOf(was === null ? 'begin' : 'worse', reported, any, timing)
-  return { after: { ...after, reported, areFailuresReported }, change }
+  const reported: OpenProblem = before.reported?.severity === 'critical' ? { ...news, severity: 'critical' } : news
+  return {
+    after: { ...after, reported, areFailuresReported: areFailuresReported || news.coversFailures === true },
+    change: changeOf(was === null ? 'begin' : 'worse', reported, any, timing),
+  }
 }
 
 /** Whether a task has become stuck on an error, or tasks keep failing while the alert is about something else. */
-function hasNewCause(problem: OpenProblem, { failing, reported, areFailuresReported }: Followed): boolean {
+function isNewCause(problem: OpenProblem, { failing, reported, areFailuresReported }: Followed): boolean {
   if (problem.hasTaskStuckOnError && !reported?.hasTaskStuckOnError) return true
-  return problem.hasFailures === true && failing?.isReported === true && !areFailuresReported
+  return problem.keepsFailing === true && failing?.isReported === true && !areFailuresReported
 }
-
-const coversFailures = ({ hasFailures, isDeploy, hasTaskStuckOnError }: OpenProblem): boolean =>
-  Boolean(hasFailures || isDeploy || hasTaskStuckOnError)
 
 /** Null while the problem has not lasted long enough. */
 function severityToReport({ any, critical }: Followed): AlertSeverity | null {

@@ -155,19 +155,29 @@ export class AlertQueue {
 }
 
 /**
- * First attempts come before retries, then urgent messages before others. A node comes before the services that wait for
- * it. The messages about one problem keep their order, but an urgent one passes those that have failed.
+ * Chooses a problem, and returns its oldest message that is due. First attempts come before retries, then urgent messages
+ * before others. A node comes before the services that wait for it.
  */
 function findNext(waiting: readonly Message[]): Message | undefined {
   const byProblem = Map.groupBy(waiting, ({ alert }) => alert.id)
-  const isOldest = (message: Message): boolean => byProblem.get(message.alert.id)?.[0] === message
-  const due = waiting.filter(message => message.isDue && (isOldest(message) || isUrgent(message)))
+  const sendable = new Set([...byProblem.values()].flatMap(listSendable))
+  const due = waiting.filter(message => message.isDue && sendable.has(message))
   const untried = due.filter(({ attempts }) => attempts === 0)
   const candidates = untried.length > 0 ? untried : due
   const chosen = candidates.find(isUrgent) ?? candidates[0]
   if (chosen === undefined) return undefined
-  const findFirstDue = (id: string | null): Message | undefined => due.find(({ alert }) => alert.id === id)
-  return findFirstDue(chosen.causeId) ?? findFirstDue(chosen.alert.id)
+  const findOldestDue = (id: string | null): Message | undefined => due.find(({ alert }) => alert.id === id)
+  return findOldestDue(chosen.causeId) ?? findOldestDue(chosen.alert.id)
 }
+
+/**
+ * The messages of one problem keep their order, but an urgent one passes those that have failed. An outage that is over does
+ * not pass an earlier one: the receiver is probably away, and gets both when it returns.
+ */
+const listSendable = (own: readonly Message[]): readonly (Message | undefined)[] => [
+  own[0],
+  own.find(isUrgent),
+  own.slice(-1).find(isUrgent),
+]
 
 const isUrgent = ({ alert }: Message): boolean => alert.event !== 'end' && alert.severity === 'critical'

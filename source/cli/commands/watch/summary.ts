@@ -15,14 +15,13 @@ import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
 import { shortenPullError } from '../../../swarm/cluster/task-end.ts'
 import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
 import { isUpdateFailing } from '../../../swarm/cluster/update-condition.ts'
-import { findUpdateStop } from '../../../swarm/cluster/update-progress.ts'
+import { findUpdateStop, isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { Blocker } from '../../../swarm/doctor/blockers.ts'
 import type { SwarmProblem } from '../../../swarm/doctor/verdict.ts'
 import { listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
 import { isPausedState } from '../../../swarm/rules/update-states.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import type { ProblemChange } from './follow-problems.ts'
-import { isReplacingTasks } from './unsettled-services.ts'
 
 /**
  * A short name for the swarm: the docker context, or the first host. A socket has the name of its engine, or that of this
@@ -90,6 +89,12 @@ function hasErrorOfPause(problems: readonly SwarmProblem[], entry: ClusterServic
     problems.some(({ text }) => text.includes(shortenPullError(stop.error)))
   )
 }
+
+/** Whether an update or a rollback runs, and the missing tasks are on their way without an error. */
+export const isReplacingTasks = ({ service, kind, slots }: ClusterService): boolean =>
+  kind === 'server' &&
+  isUpdateRunning(service) &&
+  slots.every(slot => hasCondition(slot, ['working', 'finished', 'starting']))
 
 /**
  * The effects of a node's problem: the services that wait for the node, and for a manager the risk to the quorum. Other

@@ -9,7 +9,6 @@ import type { State } from '../../../dashboard/state/state.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
-import { hasCrashed } from '../../../swarm/cluster/service-kind.ts'
 import { findProblemSlots } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition, isRecycling, judgeSlot } from '../../../swarm/cluster/slot-condition.ts'
 import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
@@ -21,7 +20,6 @@ import { SLACK_MS } from '../../../swarm/life/node-times.ts'
 import { deletesEndedTasks } from '../../../swarm/rules/history-limit.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
-import type { OpenProblem } from './follow-problems.ts'
 
 /**
  * Whether the problem is only that tasks are starting: while other replicas run, or as the first tasks of their service.
@@ -41,40 +39,11 @@ export function isNormalStart({ object, kind, severity, isStarting }: SwarmProbl
   return isFirstStart && (isStarting === true || isUnderWay)
 }
 
-/** The facts that decide when the problems of a service send a message. */
-export const judgeService = (
-  problems: readonly SwarmProblem[],
-  entry: ClusterService,
-  state: State,
-): Pick<OpenProblem, 'minDurationMs' | 'hasTaskStuckOnError' | 'hasFailures' | 'isDeploy'> => ({
-  minDurationMs: onlyWaitsForLostNodes(problems, entry, state) ? Number.POSITIVE_INFINITY : 0,
-  hasTaskStuckOnError: hasTaskStuckOnError(entry),
-  hasFailures: hasFailures(problems, entry),
-  isDeploy: isReplacingTasks(entry),
-})
-
-/** A task that has crashed and is not restarted counts too. One that has ended with its node does not. */
-function hasFailures(problems: readonly SwarmProblem[], entry: ClusterService): boolean {
-  const isDownAfterCrash = (slot: Slot): boolean => {
-    const [task] = slot.tasks
-    const condition = judgeSlot(slot)
-    return condition === 'failing' || (condition === 'ended' && task !== undefined && hasCrashed(task, entry.kind))
-  }
-  const kinds = problems.flatMap(problem => problem.kinds)
-  return kinds.includes('crash-loop') || kinds.includes('update-paused') || entry.slots.some(isDownAfterCrash)
-}
-
-/** Whether an update or a rollback runs, and the missing tasks are on their way without an error. */
-export const isReplacingTasks = ({ service, kind, slots }: ClusterService): boolean =>
-  kind === 'server' &&
-  isUpdateRunning(service) &&
-  slots.every(slot => hasCondition(slot, ['working', 'finished', 'starting']))
-
 /**
  * Whether a service still runs, and lacks only the tasks of nodes that were just lost. Swarm replaces them when it has
  * marked their node as Down, which takes about 30 s after an election. Each such node gets an alert.
  */
-function onlyWaitsForLostNodes(problems: readonly SwarmProblem[], entry: ClusterService, state: State): boolean {
+export function onlyWaitsForLostNodes(problems: readonly SwarmProblem[], entry: ClusterService, state: State): boolean {
   const { reading, statusTimes } = state.swarm
   if (reading === null || entry.running === 0) return false
   const { cluster } = reading

@@ -17,6 +17,7 @@ const problemOf = (severity: OpenProblem['severity']): OpenProblem => ({
   object: 'service api',
   text: `api is ${severity}`,
   summary: '',
+  coversFailures: false,
 })
 
 /** What each sign of a timeline stands for. */
@@ -24,10 +25,9 @@ const OBSERVATIONS: Readonly<Record<string, Pick<Observation, 'problems' | 'data
   '.': { problems: [], data: 'current' },
   d: { problems: [problemOf('degraded')], data: 'current' },
   C: { problems: [problemOf('critical')], data: 'current' },
-  f: { problems: [{ ...problemOf('degraded'), hasFailures: true }], data: 'current' },
-  F: { problems: [{ ...problemOf('critical'), hasFailures: true }], data: 'current' },
-  u: { problems: [{ ...problemOf('degraded'), isDeploy: true }], data: 'current' },
-  s: { problems: [{ ...problemOf('degraded'), hasTaskStuckOnError: true }], data: 'current' },
+  f: { problems: [{ ...problemOf('degraded'), keepsFailing: true, coversFailures: true }], data: 'current' },
+  F: { problems: [{ ...problemOf('critical'), keepsFailing: true, coversFailures: true }], data: 'current' },
+  u: { problems: [{ ...problemOf('degraded'), coversFailures: true }], data: 'current' },
   h: { problems: [], data: 'current', heldKeys: new Set(['api']) },
   '?': { problems: [], data: 'missing' },
   r: { problems: [problemOf('degraded')], data: 'resumed' },
@@ -91,7 +91,9 @@ describe('failing tasks', () => {
     ['are no news if they are over before', 'd7 f6 d20', ['30 begin degraded']],
     ['are no news after an alert about them', 'f7 d20 f20', ['30 begin degraded']],
     ['are no news after an alert about their deploy', 'u7 f20', ['30 begin degraded']],
-    ['are no news after an alert about a stuck task', 's7 f20', ['30 begin degraded']],
+    ['are no news after a crash, and a time in which all tasks ran', 'u7 .5 f20', ['30 begin degraded']],
+    ['are news after a single crash that is over', 'u7 d1 f7', ['30 begin degraded', '70 worse degraded']],
+    ['are news again after an hour without them', 'f7 d721 f7', ['30 begin degraded', '3670 worse degraded']],
     ['share the message that makes the alert critical', 'd7 F20', ['30 begin degraded', '65 worse critical']],
     ['are no news after a later message without them', 'f7 C7 F20', ['30 begin degraded', '65 worse critical']],
     ['leave a critical alert critical', 'C7 d7 f7 .7', ['30 begin critical', '100 worse critical', '135 end critical']],

@@ -240,6 +240,16 @@ describe('a critical message behind failed ones of its problem', () => {
     assert.deepEqual(listArrived(), ['begin web!', 'end web!'])
   })
 
+  test('passes an earlier outage only while it is open', async () => {
+    const { add, passUntil, listArrived } = createQueue((message, second) =>
+      message.endsWith('#1') && second < 50 ? 'fails' : 'takes',
+    )
+    const [api, web] = ['api', 'web'].map(id => [`begin ${id}!#1`, `end ${id}!#2`, `begin ${id}!#3`])
+    add(...web, 'end web!#4', ...api)
+    await passUntil(100)
+    assert.deepEqual(listArrived(), ['begin api!#3', ...web, 'end web!#4'])
+  })
+
   test('passes an end, which would close it afterwards', async () => {
     const { add, passUntil, listArrived } = createQueue((message, second) =>
       message.startsWith('end') && second < 200 ? 'fails' : 'takes',

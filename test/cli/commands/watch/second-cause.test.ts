@@ -69,6 +69,16 @@ describe('a service whose alert is about a lost node', () => {
     }
   }
 
+  test('gets that message even if a task had just failed when the alert began', context => {
+    const seen = start(context, { update: { Parallelism: 2 }, restart: { Delay: 20e9 } })
+    seen.swarm.strike('node4', 'poweroff')
+    seen.pass(30, 5).swarm.strike('node3', 'kill')
+    seen.swarm.strike('node3', 'start')
+    const [{ alert }] = listNotices(seen.pass(120, 5))
+    assert.match(alert.text, /^proxy: 2 of 4 running; .*exit \(255\)/)
+    assert.deepEqual(listEvents(deploy(seen, 'missing:1')), ['begin degraded', 'worse degraded'])
+  })
+
   test('gets no message for a good deploy, or when the node returns', context => {
     const seen = deploy(loseNode(start(context, { update: { Parallelism: 2 } })), 'slow:1')
     seen.swarm.strike('node4', 'start')
@@ -119,6 +129,12 @@ describe('a service with a replica on each node names the node that it lacks', (
     }
   }
 
+  test('but not a dead node that is too small for its new reservation', context => {
+    const seen = loseNode(start(context, { maxReplicasPerNode: 0, memoryBytes: 5e9 }))
+    seen.swarm.changeService('proxy', () => serviceSpec('proxy', { replicas: 4, memoryBytes: 100e9 }))
+    assert.match(seen.pass(30, 5).watched.at(-1).text, /^proxy: 3 of 4 running; no node has room/)
+  })
+
   test('but not a drained manager that it has never used, or a node that is too small', context => {
     const swarm = simulatedSwarm({ managers: 1, workers: 2 })
     swarm.changeNode('node1', { Availability: 'drain' })
@@ -128,5 +144,37 @@ describe('a service with a replica on each node names the node that it lacks', (
     swarm.changeNode('node3', { Availability: 'drain' })
     swarm.create(serviceSpec('huge', { memoryBytes: 100e9 }))
     assert.match(seen.pass(40, 5).notices[1].alert.text, /^huge: 0 of 1 running; no node has room/)
+  })
+})
+
+describe('a flapping node', () => {
+  function flap(seen: Onlookers): Onlookers {
+    for (let count = 0; count < 3; count += 1) {
+      seen.swarm.strike('node4', 'cut')
+      seen.pass(25, 5).swarm.strike('node4', 'heal')
+      seen.pass(60, 5)
+    }
+    return seen
+  }
+  const listKinds = ({ notices }: Onlookers) => notices.map(({ alert }) => `${alert.event} ${alert.kinds}`)
+
+  test('has an alert until it has been steady for a while', context => {
+    const seen = flap(start(context, { replicas: 1 }))
+    assert.deepEqual(listKinds(seen.pass(1200, 60)), ['begin node-flapping'])
+    assert.match(seen.pass(480, 60).notices[1].alert.summary, /^resolved .* node4 is ready$/)
+  })
+
+  test('gets another alert when it stays down, and neither ends before it returns', context => {
+    const seen = loseNode(flap(start(context, { replicas: 1 }))).pass(3600, 120)
+    assert.deepEqual(listKinds(seen), ['begin node-flapping', 'begin node-down'])
+    seen.swarm.strike('node4', 'start')
+    assert.deepEqual(listKinds(seen.pass(90, 5)).slice(2).toSorted(), ['end node-down', 'end node-flapping'])
+  })
+
+  test('has no alert for the outages of a maintenance', context => {
+    const seen = start(context, { replicas: 1 })
+    seen.swarm.changeNode('node4', { Availability: 'drain' })
+    flap(seen).swarm.changeNode('node4', { Availability: 'active' })
+    assert.deepEqual([seen.pass(60, 5).alerts, seen.screen().includes('was down')], [[], false])
   })
 })
