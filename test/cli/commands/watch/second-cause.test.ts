@@ -41,7 +41,7 @@ describe('a service whose alert is about a lost node', () => {
   for (const [kind, options] of [
     ['update-paused', { update: { Parallelism: 2 } }],
     ['crash-loop', { update: { Parallelism: 2, FailureAction: 'continue' } }],
-    ['short', { update: { Parallelism: 2, FailureAction: 'continue' }, restart: { MaxAttempts: 1 } }],
+    ['short', { update: { Parallelism: 2, FailureAction: 'continue' }, restart: { Condition: 'none' } }],
   ]) {
     test(`gets one more message when its tasks fail: ${kind}`, context => {
       const seen = deploy(loseNode(start(context, options)), 'crash:1s')
@@ -128,6 +128,14 @@ describe('a service with a replica on each node names the node that it lacks', (
       })
     }
   }
+
+  test('once, if no other node is left', context => {
+    const swarm = simulatedSwarm({ managers: 1, workers: 0 })
+    swarm.create(serviceSpec('proxy'))
+    const seen = new Onlookers(context, swarm).pass(20, 5)
+    swarm.changeNode('node1', { Availability: 'drain' })
+    assert.equal(seen.pass(40, 5).notices[0].alert.text, 'proxy: 0 of 1 running; node1 is drained')
+  })
 
   test('but not a dead node that is too small for its new reservation', context => {
     const seen = loseNode(start(context, { maxReplicasPerNode: 0, memoryBytes: 5e9 }))
