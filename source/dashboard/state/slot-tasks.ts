@@ -2,7 +2,6 @@ import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { isSameList } from '../../basics/objects.ts'
 import type { Groups } from '../../basics/sorted-lists.ts'
 import type { ClusterService } from '../../swarm/cluster/cluster.ts'
-import type { SeenTasks } from '../../swarm/cluster/task-version.ts'
 import { dateDeletedTasks } from '../../swarm/life/date-tasks.ts'
 import { findLives, type ObservedTask, type Period, type TaskLife } from '../../swarm/life/task-life.ts'
 import { mayHaveRun } from '../../swarm/life/task-times.ts'
@@ -23,18 +22,16 @@ export function findObservedTasks(state: State, service: ClusterService, slot: s
 
 const NONE: SlotTasks = []
 
-/** The tasks of all slots of a service, deleted ones included. The same function while the history stays the same. */
-export const seenTasksOf = ({ swarm }: State): SeenTasks => seenTasksIn(swarm.taskHistory)
-
-const seenTasksIn = memoize(
-  (history: TaskHistory): SeenTasks =>
-    entry =>
-      flattenSlots(observedTasksBySlot(history, entry)),
-)
-
-const flattenSlots = memoize((slots: ReadonlyMap<string, SlotTasks>) =>
-  [...slots.values()].flat().map(({ task }) => task),
-)
+/**
+ * Gives a cluster the tasks of earlier readings. `lastListed`: the tasks of the reading before by service ID, if the history
+ * does not include their deletion yet.
+ */
+export const createSeenTasks =
+  (history: TaskHistory, lastListed: Groups<Task> = NO_GROUPS) =>
+  (entry: ClusterService): readonly Task[] => [
+    ...[...observedTasksBySlot(history, entry).values()].flat().map(({ task }) => task),
+    ...(lastListed.get(entry.service.id) ?? NO_TASKS),
+  ]
 
 /**
  * By `Slot.key`, including slots that the service no longer has. The result is not cached by the history, because the

@@ -104,14 +104,14 @@ function isVisible(drawn: State, state: State): boolean {
 }
 
 /**
- * A cluster keeps its parts while they do not change. Its snapshot has the time of the reading, and `lastNodeNames` changes
- * one reading after the nodes.
+ * A cluster keeps its parts while they do not change. Its snapshot has the time of the reading, and the facts from earlier
+ * readings change one reading after the nodes and tasks.
  */
 export function hasOtherContent(drawn: State, state: State): boolean {
   const [before, after] = [drawn.swarm.reading, state.swarm.reading]
   return (
     before?.host !== after?.host ||
-    differs(before?.cluster ?? null, after?.cluster ?? null, ['snapshot', 'lastNodeNames']) ||
+    differs(before?.cluster ?? null, after?.cluster ?? null, ['snapshot', 'lastNodeNames', 'listSeenTasks']) ||
     diagnosisOf(drawn) !== diagnosisOf(state) ||
     problemsOf(drawn) !== problemsOf(state)
   )

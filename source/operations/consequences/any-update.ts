@@ -89,14 +89,14 @@ export function explainJobRestart(entry: ClusterService): readonly Risk[] {
  */
 export function explainLostRollback(
   entry: ClusterService,
-  { snapshot }: Cluster,
+  cluster: Cluster,
   nextImage = entry.service.image,
 ): readonly Risk[] {
-  const previous = findRollbackTarget(entry, snapshot.takenAt)
+  const previous = findRollbackTarget(entry, cluster)
   if (previous === null) return []
   const { name, image } = entry.service
   const old = formatImage(previous.image)
   const target = [image, nextImage].map(formatImage).includes(old) ? 'its previous settings' : old
-  const create = isUpdateFailing(entry, snapshot.takenAt) ? danger : warning
+  const create = isUpdateFailing(entry, cluster.snapshot.takenAt) ? danger : warning
   return [create('loses-rollback', entry, `No rollback afterwards: ${name} can't return to ${target}`)]
 }

@@ -129,7 +129,7 @@ function judgeTarget(
   const mayHaveFailedSince = isChanged(target) || (wasUpdating(target) && !wasFailing && !isUndo)
   if (!mayHaveFailedSince) return null
   if (resumesUpdate(entry)) return { kind: 'other-update-paused', stop: findUpdateStop(entry, present) }
-  const isNewFailure = !wasFailing || findRollbackTarget(entry, present.snapshot.takenAt) !== null
+  const isNewFailure = !wasFailing || findRollbackTarget(entry, present) !== null
   return isServiceFailing(entry, present) && isNewFailure ? { kind: 'other-update-fails' } : null
 }
 

@@ -187,8 +187,7 @@ function findUpdateObstacle(entry: ClusterService, cluster: Cluster): string | n
     default: {
       const failing = slots.find(slot => slot.downReason?.kind === 'failing')
       if (failing !== undefined) return `${failing.name} keeps crashing, and an update would fail too`
-      const needsRollback =
-        findRollbackTarget(entry, cluster.snapshot.takenAt) !== null && isServiceFailing(entry, cluster)
+      const needsRollback = findRollbackTarget(entry, cluster) !== null && isServiceFailing(entry, cluster)
       return needsRollback ? 'its new version fails, and a force update would lose the rollback' : null
     }
   }

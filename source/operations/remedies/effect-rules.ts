@@ -12,7 +12,6 @@ import { findFormerNode, findNodeWithPath } from '../../swarm/cluster/former-nod
 import { findMissingData, findNodeLocalMounts, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
 import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
-import { NONE_SEEN, type SeenTasks } from '../../swarm/cluster/task-version.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
@@ -45,7 +44,6 @@ export type AdviceContext = {
   readonly service?: ClusterService | undefined
   /** They are for a tip, so nothing is broken yet. */
   readonly isTip?: boolean
-  readonly seen?: SeenTasks
 }
 
 /** Adds the steps that restore what has worked, drops harmful proposals or warns of them, and puts risky moves last. */
@@ -65,14 +63,14 @@ export function applyEffectRules(
 function putRecoveryFirst(
   proposals: readonly Proposal[],
   cluster: Cluster,
-  { service, isTip, seen = NONE_SEEN }: AdviceContext,
+  { service, isTip }: AdviceContext,
 ): readonly Proposal[] {
   const isServiceTip = service !== undefined && isTip
   const isServiceProblem = service !== undefined && !isTip
-  const wayBack = isServiceProblem ? proposeWayBack(proposals, service, cluster, seen) : []
-  const outside = isServiceProblem ? proposeOutsideFix(service, cluster, seen) : []
+  const wayBack = isServiceProblem ? proposeWayBack(proposals, service, cluster) : []
+  const outside = isServiceProblem ? proposeOutsideFix(service, cluster) : []
   const lacksReturn = isServiceProblem && proposals.length > 0 && !proposals.some(isReturn)
-  const returns = lacksReturn ? proposeReturn(service, cluster, seen) : proposals.filter(isReturn)
+  const returns = lacksReturn ? proposeReturn(service, cluster) : proposals.filter(isReturn)
   const managerCheck = isServiceTip ? [] : proposeManagerCheck(returns, cluster)
   const first = [
     ...wayBack,
@@ -98,7 +96,7 @@ const isRiskyMove = ({ effect, risks }: Remedy): boolean => effect === 'run-else
 
 /** Returns the remedy, a safer one, or nothing. */
 function applyRule(remedy: Remedy, cluster: Cluster, context: AdviceContext): readonly Remedy[] {
-  const { service, isTip = false, seen = NONE_SEEN } = context
+  const { service, isTip = false } = context
   if (remedy.joinsReplicas && service !== undefined && sharesDataOnNode(service.service))
     return isTip ? [adviseInsteadOfMove(service, [service], cluster)] : []
   switch (remedy.effect) {
@@ -110,11 +108,11 @@ function applyRule(remedy: Remedy, cluster: Cluster, context: AdviceContext): re
     case 'run-elsewhere':
       return judgeMove(remedy, service, isTip, cluster)
     case 'tie':
-      return [isTieCertain(remedy, service, cluster, seen) ? remedy : withoutCommand(remedy)]
+      return [isTieCertain(remedy, service, cluster) ? remedy : withoutCommand(remedy)]
     case 'overwrite-data':
       return []
     case 'go-back':
-      return service === undefined ? [] : applyRollbackVerdict(remedy, service, cluster, seen)
+      return service === undefined ? [] : applyRollbackVerdict(remedy, service, cluster)
     case 'new-version':
       return service === undefined ? [remedy] : [{ ...remedy, risks: [warnOfNewVersion(service, cluster)] }]
     case 'repeat':
@@ -127,11 +125,11 @@ function applyRule(remedy: Remedy, cluster: Cluster, context: AdviceContext): re
 const withoutCommand = (remedy: Remedy): Remedy => ({ ...remedy, command: '', changes: [], action: undefined })
 
 /** The fix for a cause outside the service: another service that is down, or a path that only one node has. */
-function proposeOutsideFix(entry: ClusterService, cluster: Cluster, seen: SeenTasks): readonly Proposal[] {
-  const peer = findSuspectPeer(entry, cluster, seen)
+function proposeOutsideFix(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
+  const peer = findSuspectPeer(entry, cluster)
   if (peer !== null)
     return [manualRemedy('look', `First find out why ${peer.service.name} is down: it may be the cause`)]
-  const former = findNodeWithPath(entry, cluster, seen)
+  const former = findNodeWithPath(entry, cluster)
   if (former === null) return []
   const { node, name } = former.entry
   const words = `Limit ${entry.service.name} to ${name}, where it has run with this path, ${ALSO_AT_SOURCE}`
@@ -139,8 +137,8 @@ function proposeOutsideFix(entry: ClusterService, cluster: Cluster, seen: SeenTa
 }
 
 /** Brings back the former node of a service that can't start on its new one. A guess gets no command. */
-function proposeReturn(service: ClusterService, cluster: Cluster, seen: SeenTasks): readonly Proposal[] {
-  const former = findFormerNode(service, cluster, seen)
+function proposeReturn(service: ClusterService, cluster: Cluster): readonly Proposal[] {
+  const former = findFormerNode(service, cluster)
   if (former === null) return []
   const { node, name } = former.entry
   if (former.isCertain) return listReturnSteps(former.entry, cluster, '; this version has worked there')
@@ -251,10 +249,9 @@ function isTieCertain(
   { nodeIds: [nodeId] = [] }: Remedy,
   entry: ClusterService | undefined,
   cluster: Cluster,
-  seen: SeenTasks,
 ): boolean {
   if (entry === undefined) return false
-  const withPath = findNodeWithPath(entry, cluster, seen)
+  const withPath = findNodeWithPath(entry, cluster)
   if (withPath !== null) return withPath.isCertain && withPath.entry.node.id === nodeId
   const [only, second] = findAllowedNodes(entry.service, cluster.nodes)
   if (second === undefined) return only?.node.id === nodeId

@@ -3,7 +3,6 @@ import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
 import { needsLabel } from '../../swarm/cluster/placement.ts'
-import { NONE_SEEN, type SeenTasks } from '../../swarm/cluster/task-version.ts'
 import { isServiceFailing } from '../../swarm/cluster/update-condition.ts'
 import { listOverdueStops } from '../../swarm/doctor/check-extra-tasks.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
@@ -56,15 +55,10 @@ import {
  * Returns the remedies for one subject of a finding, the most likely ones first. The `remediesFor…` functions make proposals,
  * and `guardRemedies` drops the harmful ones and adds the risks. Names in shell commands are quoted.
  */
-export function findRemedies(
-  finding: Finding,
-  subject: Subject,
-  cluster: Cluster,
-  seen: SeenTasks = NONE_SEEN,
-): readonly Remedy[] {
+export function findRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
   const proposals = [...remediesForAutolock(finding, subject, cluster), ...proposeRemedies(finding, subject, cluster)]
   const service = cluster.serviceById.get(findServiceId(subject))
-  return guardRemedies(proposals, cluster, { service, isTip: finding.severity === 'advice', seen })
+  return guardRemedies(proposals, cluster, { service, isTip: finding.severity === 'advice' })
 }
 
 function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Proposal[] {

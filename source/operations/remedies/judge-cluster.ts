@@ -1,6 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { NONE_SEEN, type SeenTasks } from '../../swarm/cluster/task-version.ts'
 import { diagnose, EMPTY_CONTEXT } from '../../swarm/doctor/diagnose.ts'
 import { explainFinding, explainSubject } from '../../swarm/doctor/explain-finding.ts'
 import type { DiagnosisContext, Finding } from '../../swarm/doctor/finding.ts'
@@ -24,19 +23,18 @@ export type AdviceStep = { readonly text: string; readonly commands: readonly st
 export function judgeCluster(
   cluster: Cluster,
   context: Partial<Pick<DiagnosisContext, 'addressUse' | 'networks'>> = {},
-  seen: SeenTasks = NONE_SEEN,
 ): Judgement {
   const findings = diagnoseWithMaintenance(cluster, { ...EMPTY_CONTEXT, ...context })
   return {
     problems: listSwarmProblems(cluster, findings),
-    advice: findings.filter(({ phase }) => phase !== 'starting').map(finding => reportFinding(finding, cluster, seen)),
+    advice: findings.filter(({ phase }) => phase !== 'starting').map(finding => reportFinding(finding, cluster)),
   }
 }
 
-function reportFinding(finding: Finding, cluster: Cluster, seen: SeenTasks): Advice {
+function reportFinding(finding: Finding, cluster: Cluster): Advice {
   const { kind, severity, subjects } = finding
   const { takenAt } = cluster.snapshot
-  const remedies = mergeRemedies(subjects, subject => findRemedies(finding, subject, cluster, seen))
+  const remedies = mergeRemedies(subjects, subject => findRemedies(finding, subject, cluster))
   const steps = remedies.map(remedy => ({
     text: formatRemedy(remedy),
     commands: remedy.commands,

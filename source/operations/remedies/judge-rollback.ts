@@ -12,7 +12,7 @@ import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { formatImageBeside } from '../../swarm/cluster/docker-format.ts'
 import { findSuspectPeer, listDownPeers } from '../../swarm/cluster/down-peers.ts'
 import { hasTaskStuckOnError } from '../../swarm/cluster/down-reason.ts'
-import { isOnlyForced, readPreviousVersion, type SeenTasks } from '../../swarm/cluster/task-version.ts'
+import { isOnlyForced, readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isUpdateFailing, judgePauseOutlook, judgeUpdate } from '../../swarm/cluster/update-condition.ts'
 import {
   findWorkingImage,
@@ -42,37 +42,35 @@ export type RollbackVerdict =
   | 'again'
   | 'again-if-worked'
 
-export const judgeRollback = memoizeLast(
-  (entry: ClusterService, cluster: Cluster, seen: SeenTasks): RollbackVerdict => {
-    const { service } = entry
-    const now = cluster.snapshot.takenAt
-    // After a force update, a rollback would only restart the same version.
-    if (!hasOtherVersion(service) || isOnlyForced(service) || hasWaitingPreviousTask(entry)) return 'none'
-    if (!mayVersionBeCause(entry, cluster, seen)) return 'none'
-    const previous = judgePreviousVersion(entry, now, seen)
-    if (previous === 'fails-alike') return 'none'
-    const isUnfit = previous === 'failed' || freesData(entry, cluster)
-    if (isUnfit && findWorkingImage(entry, now, seen) !== null) return 'none'
-    const hasDownPeer = listDownPeers(entry, cluster).length > 0
-    const pause = judgePauseOutlook(entry, now)
-    const hasNode = findEligibleNodes(readPreviousVersion(service), cluster.nodes).length > 0
+export const judgeRollback = memoizeLast((entry: ClusterService, cluster: Cluster): RollbackVerdict => {
+  const { service } = entry
+  const now = cluster.snapshot.takenAt
+  // After a force update, a rollback would only restart the same version.
+  if (!hasOtherVersion(service) || isOnlyForced(service) || hasWaitingPreviousTask(entry, cluster)) return 'none'
+  if (!mayVersionBeCause(entry, cluster)) return 'none'
+  const previous = judgePreviousVersion(entry, cluster)
+  if (previous === 'fails-alike') return 'none'
+  const isUnfit = previous === 'failed' || freesData(entry, cluster)
+  if (isUnfit && findWorkingImage(entry, cluster) !== null) return 'none'
+  const hasDownPeer = listDownPeers(entry, cluster).length > 0
+  const pause = judgePauseOutlook(entry, now)
+  const hasNode = findEligibleNodes(readPreviousVersion(service), cluster.nodes).length > 0
 
-    if (wasRolledBack(service)) {
-      const isFailing = (judgeUpdate(entry, now) === 'failing' && pause !== 'promising') || hasTaskStuckOnError(entry)
-      if (!isFailing || previous === 'failed') return 'none'
-      if (previous === 'unknown') return 'again-if-worked'
-      if (hasDownPeer) return 'if-cause'
-      return hasNode ? 'again' : 'if-node'
-    }
-    if (pause !== null && pause !== 'failing') return 'if-failing'
-    if (hasDownPeer || (pause === null && listPresentCrashes(entry).length > 0)) return 'if-cause'
-    if (!hasNode) return 'if-node'
-    return previous === 'worked' ? 'certain' : 'if-worked'
-  },
-)
+  if (wasRolledBack(service)) {
+    const isFailing = (judgeUpdate(entry, now) === 'failing' && pause !== 'promising') || hasTaskStuckOnError(entry)
+    if (!isFailing || previous === 'failed') return 'none'
+    if (previous === 'unknown') return 'again-if-worked'
+    if (hasDownPeer) return 'if-cause'
+    return hasNode ? 'again' : 'if-node'
+  }
+  if (pause !== null && pause !== 'failing') return 'if-failing'
+  if (hasDownPeer || (pause === null && listPresentCrashes(entry).length > 0)) return 'if-cause'
+  if (!hasNode) return 'if-node'
+  return previous === 'worked' ? 'certain' : 'if-worked'
+})
 
-const mayVersionBeCause = (entry: ClusterService, cluster: Cluster, seen: SeenTasks): boolean =>
-  isUpdateSuspect(entry, cluster) && findSuspectPeer(entry, cluster, seen) === null
+const mayVersionBeCause = (entry: ClusterService, cluster: Cluster): boolean =>
+  isUpdateSuspect(entry, cluster) && findSuspectPeer(entry, cluster) === null
 
 /** Whether the previous spec lacks the constraint that keeps the service with its data. */
 const freesData = (entry: ClusterService, cluster: Cluster): boolean =>
@@ -88,11 +86,10 @@ export function proposeWayBack(
   proposals: readonly Proposal[],
   entry: ClusterService,
   cluster: Cluster,
-  seen: SeenTasks,
 ): readonly Proposal[] {
   const { service } = entry
-  const verdict = judgeRollback(entry, cluster, seen)
-  if (verdict === 'none') return proposeWorkingImage(entry, cluster, seen)
+  const verdict = judgeRollback(entry, cluster)
+  if (verdict === 'none') return proposeWorkingImage(entry, cluster)
   const isFailing = verdict !== 'if-failing' && isUpdateFailing(entry, cluster.snapshot.takenAt)
   if (!isFailing && verdict !== 'again') return []
   const proposed = proposals.find(isRollback)
@@ -104,10 +101,10 @@ export function proposeWayBack(
 
 const ROLL_BACK_FIRST = 'Roll back first: the update is paused, and its new tasks fail'
 
-function proposeWorkingImage(entry: ClusterService, cluster: Cluster, seen: SeenTasks): readonly Proposal[] {
+function proposeWorkingImage(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { id: serviceId, name, image: present } = entry.service
-  const image = findWorkingImage(entry, cluster.snapshot.takenAt, seen)
-  if (image === null || !mayVersionBeCause(entry, cluster, seen)) return []
+  const image = findWorkingImage(entry, cluster)
+  if (image === null || !mayVersionBeCause(entry, cluster)) return []
   const words = `Return to ${formatImageBeside(image, present)}, which has worked${formatDownPeers(entry, cluster)}`
   // The key would ask for an image.
   return [
@@ -116,13 +113,8 @@ function proposeWorkingImage(entry: ClusterService, cluster: Cluster, seen: Seen
 }
 
 /** Drops a proposed rollback, or gives it the condition of its verdict. */
-export function applyRollbackVerdict(
-  remedy: Remedy,
-  entry: ClusterService,
-  cluster: Cluster,
-  seen: SeenTasks,
-): readonly Remedy[] {
-  const verdict = judgeRollback(entry, cluster, seen)
+export function applyRollbackVerdict(remedy: Remedy, entry: ClusterService, cluster: Cluster): readonly Remedy[] {
+  const verdict = judgeRollback(entry, cluster)
   const say = (instruction: string): readonly Remedy[] => [{ ...remedy, instruction }]
   const order = entry.service.update?.state === 'paused' ? 'Roll back first' : 'Roll back'
   switch (verdict) {

@@ -18,7 +18,7 @@ import {
 } from '../../swarm/cluster/pending-tasks.ts'
 import { evaluatePlacement, findAllowedNodes, findHeadroom } from '../../swarm/cluster/placement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
-import { createWantedFilter, NONE_SEEN, readPreviousVersion } from '../../swarm/cluster/task-version.ts'
+import { createWantedFilter, readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
 import { isArmMismatch } from '../../swarm/rules/platforms.ts'
@@ -108,7 +108,7 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
 /** Offers the rollback if a node would take the previous version. It comes first, unless it may leave the data behind. */
 export function addRollback(others: readonly Proposal[], entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { service } = entry
-  if (judgeRollback(entry, cluster, NONE_SEEN) === 'none') return others
+  if (judgeRollback(entry, cluster) === 'none') return others
   if (checkOtherNodes(readPreviousVersion(service), new Set(), cluster) !== 'open') return others
   const rollback = rollbackRemedy('Roll back: a node can run the previous version', service, cluster)
   return harmsService(rollback, cluster)

@@ -21,7 +21,7 @@ import {
 import { findUnplacedReplacements } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
-import { hasOnlyNewImage, isOnlyForced, NONE_SEEN } from '../../swarm/cluster/task-version.ts'
+import { hasOnlyNewImage, isOnlyForced } from '../../swarm/cluster/task-version.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { judgePauseOutlook } from '../../swarm/cluster/update-condition.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
@@ -205,7 +205,7 @@ function remediesForBlockingTask(entry: ClusterService, cluster: Cluster): reado
   // A force update is not worth stopping all at once: the waiting task could open a volume that an old task still writes to.
   if (isOnlyForced(service) && sharesDataOnNode(service))
     return [manualRemedy('look', 'Let it wait: its old tasks have the same version, and keep running')]
-  if (judgeRollback(entry, cluster, NONE_SEEN) !== 'none')
+  if (judgeRollback(entry, cluster) !== 'none')
     return [rollbackRemedy('Or roll back', service, cluster), deployAgain(service, cluster)]
   const words = 'If it can be down for a while, stop all old tasks first, and set the parallelism back afterwards'
   return [stopFirst(words, ALL_AT_ONCE, '--update-parallelism', String(ALL_AT_ONCE))]

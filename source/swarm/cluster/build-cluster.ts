@@ -26,7 +26,7 @@ import { assessQuorum } from './quorum.ts'
  * `zoneLabel`: the node label that names the zone; `''` tries `ZONE_LABELS`. `previous`: the cluster of an earlier
  * reading, whose unchanged parts are reused.
  */
-export type ClusterOptions = Pick<Cluster, 'lastNodeNames'> & {
+export type ClusterOptions = Pick<Cluster, 'lastNodeNames' | 'listSeenTasks'> & {
   readonly zoneLabel?: string
   readonly previous?: Cluster | null
 }
@@ -42,7 +42,7 @@ export const buildCluster = (snapshot: Snapshot, options: ClusterOptions = {}): 
 /** Like `buildCluster`, but yields between small steps. */
 export function* buildClusterInSteps(
   snapshot: Snapshot,
-  { zoneLabel = '', previous = null, lastNodeNames }: ClusterOptions,
+  { zoneLabel = '', previous = null, lastNodeNames, listSeenTasks }: ClusterOptions,
 ): Generator<undefined, Cluster> {
   const before = previous ?? NOTHING_JOINED
   const changes = yield* findChanges(before, snapshot)
@@ -57,6 +57,7 @@ export function* buildClusterInSteps(
     quorum,
     nodeById,
     ...(lastNodeNames !== undefined && { lastNodeNames }),
+    ...(listSeenTasks !== undefined && { listSeenTasks }),
     tasksByNode: changes.byNode.groups,
     tasksByService: changes.byService.groups,
     ...summarizeServices(services),

@@ -19,6 +19,8 @@ export type Cluster = {
   readonly nodeById: ReadonlyMap<string, ClusterNode>
   /** The names that earlier readings had, by node ID. `formatNodeName` uses them for removed nodes. */
   readonly lastNodeNames?: ReadonlyMap<string, string>
+  /** The tasks of a service that earlier readings had, each as it was last seen. `listKnownTasks` uses them for deleted tasks. */
+  readonly listSeenTasks?: (entry: ClusterService) => readonly Task[]
   readonly serviceById: ReadonlyMap<string, ClusterService>
   /** All tasks by `nodeId` and by `serviceId`, including those without a node and those of removed objects. */
   readonly tasksByNode: Groups<Task>

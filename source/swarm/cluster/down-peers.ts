@@ -13,7 +13,7 @@ import { hasCrashed } from './service-kind.ts'
 import { hasCondition } from './slot-condition.ts'
 import { findProofMs, lifetimeOf, SLOT_PROOF, UPDATE_PROOF } from './stability.ts'
 import { isScaledToZero } from './stacks.ts'
-import { createWantedFilter, listKnownTasks, readPreviousVersion, type SeenTasks } from './task-version.ts'
+import { createWantedFilter, listKnownTasks, readPreviousVersion } from './task-version.ts'
 import { hasVersionToReturnTo, isUpdateSuspect, listPresentCrashes } from './versions.ts'
 
 /** The peers that are down while the program of a service crashes. A task that has not started needed none of them. */
@@ -39,39 +39,37 @@ function isDown(entry: ClusterService, cluster: Cluster): boolean {
  * The peer that may have caused the crashes of a service: the present version had worked until that peer went down. A peer
  * whose own update is a suspect does not count, because one deploy may have broken both.
  */
-export const findSuspectPeer = memoizeLast(
-  (entry: ClusterService, cluster: Cluster, seen: SeenTasks): ClusterService | null => {
-    const peers = listDownPeers(entry, cluster).filter(
-      peer => !hasVersionToReturnTo(peer.service) || !isUpdateSuspect(peer, cluster),
-    )
-    if (peers.length === 0) return null
-    const tasks = listKnownTasks(entry, seen).filter(createWantedFilter(entry))
-    if (!tasks.some(task => measureRun(task, cluster) >= WORK.minMs)) return null
-    const crashes = tasks.filter(task => hasCrashed(task, entry.kind))
-    // The version must have outlived its earlier crashes, which may be those of a slow loop.
-    const beginsCrashes = (at: number): boolean =>
-      crashes.some(({ stateAt }) => stateAt >= at && stateAt - at < WORK.minMs) &&
-      crashes.every(task => task.stateAt >= at || at - task.stateAt >= findProofMs([task], WORK))
-    // Later ones may only have crashed for the same reason.
-    const [first] = peers
-      .map(peer => ({ peer, at: findDownTime(peer, cluster, seen) }))
-      .filter(({ at }) => beginsCrashes(at))
-      .toSorted((one, other) => one.at - other.at)
-    return first?.peer ?? null
-  },
-)
+export const findSuspectPeer = memoizeLast((entry: ClusterService, cluster: Cluster): ClusterService | null => {
+  const peers = listDownPeers(entry, cluster).filter(
+    peer => !hasVersionToReturnTo(peer.service) || !isUpdateSuspect(peer, cluster),
+  )
+  if (peers.length === 0) return null
+  const tasks = listKnownTasks(entry, cluster).filter(createWantedFilter(entry))
+  if (!tasks.some(task => measureRun(task, cluster) >= WORK.minMs)) return null
+  const crashes = tasks.filter(task => hasCrashed(task, entry.kind))
+  // The version must have outlived its earlier crashes, which may be those of a slow loop.
+  const beginsCrashes = (at: number): boolean =>
+    crashes.some(({ stateAt }) => stateAt >= at && stateAt - at < WORK.minMs) &&
+    crashes.every(task => task.stateAt >= at || at - task.stateAt >= findProofMs([task], WORK))
+  // Later ones may only have crashed for the same reason.
+  const [first] = peers
+    .map(peer => ({ peer, at: findDownTime(peer, cluster) }))
+    .filter(({ at }) => beginsCrashes(at))
+    .toSorted((one, other) => one.at - other.at)
+  return first?.peer ?? null
+})
 
 const WORK = UPDATE_PROOF.version.newTaskRun
 
 /** The earliest time at which the last working task of a service may have stopped; 0 if no task shows it. */
-function findDownTime(entry: ClusterService, cluster: Cluster, seen: SeenTasks): number {
+function findDownTime(entry: ClusterService, cluster: Cluster): number {
   if (isScaledToZero(entry.service)) return entry.service.updatedAt
   const findEnd = (task: Task): number => {
     if (hasCrashed(task, entry.kind)) return task.stateAt
     const node = cluster.nodeById.get(task.nodeId)?.node
     return (isTerminal(task.state) ? task.stateAt : (node?.updatedAt ?? 0)) - LATE_REPORT_MS
   }
-  return listKnownTasks(entry, seen)
+  return listKnownTasks(entry, cluster)
     .filter(task => measureRun(task, cluster) >= MINUTE_MS)
     .reduce((last, task) => Math.max(last, findEnd(task)), 0)
 }

@@ -7,7 +7,7 @@ import type { Cluster, ClusterNode, ClusterService } from './cluster.ts'
 import { findPersistentMounts, hasRun, isPath } from './local-data.ts'
 import { findAllowedNodes, findEligibleNodes } from './placement.ts'
 import { findRejectingNodes } from './replacement.ts'
-import { findRejectedMounts, findVersion, isOnlyForced, listKnownTasks, type SeenTasks } from './task-version.ts'
+import { findRejectedMounts, findVersion, isOnlyForced, listDeletedTasks, listKnownTasks } from './task-version.ts'
 
 /** A node where a service has run before its tasks were rejected on others. */
 export type FormerNode = {
@@ -18,9 +18,9 @@ export type FormerNode = {
 
 /**
  * Finds a former node that is down or drained. It is certain if the failing version has worked there, and a guess if the
- * node has only left before the failures. `seen` matters: rejected tasks replace Swarm's own history within half a minute.
+ * node has only left before the failures. Deleted tasks matter: rejected tasks replace Swarm's own history within half a minute.
  */
-export function findFormerNode(entry: ClusterService, cluster: Cluster, seen: SeenTasks): FormerNode | null {
+export function findFormerNode(entry: ClusterService, cluster: Cluster): FormerNode | null {
   const { service, slots } = entry
   const rejecting = findRejectingNodes(entry)
   const [failure] = rejecting.values()
@@ -39,7 +39,7 @@ export function findFormerNode(entry: ClusterService, cluster: Cluster, seen: Se
     findVersion(task, service) === findVersion(failure, service)
   // The node of another slot does not have the data of this one.
   const witnesses = findPersistentMounts(entry).length > 0 ? failing : slots
-  const [proven] = [...witnesses.flatMap(({ tasks }) => tasks), ...seen(entry)]
+  const [proven] = [...witnesses.flatMap(({ tasks }) => tasks), ...listDeletedTasks(entry, cluster)]
     .filter(hasWorked)
     .toSorted((one, other) => other.createdAt - one.createdAt)
     .flatMap(({ nodeId }) => absent.filter(({ node }) => node.id === nodeId))
@@ -61,10 +61,10 @@ export function findFormerNode(entry: ClusterService, cluster: Cluster, seen: Se
  * Finds the available node where a single replica has last run with the path for which it is now rejected. It is a guess
  * if the service has data on several nodes.
  */
-export function findNodeWithPath(entry: ClusterService, cluster: Cluster, seen: SeenTasks): FormerNode | null {
+export function findNodeWithPath(entry: ClusterService, cluster: Cluster): FormerNode | null {
   const { service, desired, running } = entry
   if (service.mode.kind !== 'replicated' || desired !== 1 || running > 0) return null
-  const tasks = listKnownTasks(entry, seen).toSorted((one, other) => other.createdAt - one.createdAt)
+  const tasks = listKnownTasks(entry, cluster).toSorted((one, other) => other.createdAt - one.createdAt)
   const ended = tasks.find(({ state }) => isTerminal(state))
   const paths = (ended ? findRejectedMounts(ended, service) : []).filter(one => one.type === 'bind' || isPath(one))
   if (paths.length === 0) return null

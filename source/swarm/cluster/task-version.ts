@@ -1,4 +1,4 @@
-import { memoize } from '../../basics/memoize.ts'
+import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
 import { isMissingImage } from '../life/outcome.ts'
@@ -8,7 +8,7 @@ import type { Mount } from '../snapshot/mount.ts'
 import { asObject } from '../snapshot/read-field.ts'
 import { isJob, readService, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { ClusterService } from './cluster.ts'
+import type { Cluster, ClusterService } from './cluster.ts'
 
 /** The version of a task: equal for tasks with the same spec, whatever their placement. Never show or store it. */
 export const findVersion = ({ template, createdAt }: Task, service: Service): string =>
@@ -49,26 +49,27 @@ export function createWantedFilter({
   return task => findVersion(task, service) === wanted
 }
 
-/** Returns the tasks of a service that earlier readings have shown. Swarm may have deleted them. Results are cached by it. */
-export type SeenTasks = (entry: ClusterService) => readonly Task[]
+/** The tasks that Swarm has deleted since an earlier reading. Each keeps the state in which it was last seen. */
+export const listDeletedTasks = memoizeLast((entry: ClusterService, cluster: Cluster): readonly Task[] => {
+  const listedIds = new Set(cluster.tasksByService.get(entry.service.id)?.map(({ id }) => id))
+  return cluster.listSeenTasks?.(entry).filter(({ id }) => !listedIds.has(id)) ?? []
+})
 
-/** For a caller without earlier readings. */
-export const NONE_SEEN: SeenTasks = () => []
-
-/** The listed tasks, and the deleted ones that were seen to end. A deleted task keeps the state in which it was last seen. */
-export const listKnownTasks = (entry: ClusterService, seen: SeenTasks): readonly Task[] => [
-  ...new Set([...entry.slots.flatMap(({ tasks }) => tasks), ...seen(entry).filter(({ state }) => isTerminal(state))]),
+/** The listed tasks, and the deleted ones that were seen to end. */
+export const listKnownTasks = (entry: ClusterService, cluster: Cluster): readonly Task[] => [
+  ...entry.slots.flatMap(({ tasks }) => tasks),
+  ...listDeletedTasks(entry, cluster).filter(({ state }) => isTerminal(state)),
 ]
 
 /** The tasks of the previous spec. */
-export function listPreviousTasks(entry: ClusterService, seen: SeenTasks): readonly Task[] {
+export function listPreviousTasks(entry: ClusterService, cluster: Cluster): readonly Task[] {
   const isWanted = createWantedFilter(entry)
   const previous = readPreviousVersion(entry.service)
   const { placement } = previous.template
   // A version does not include the placement.
   const hasOldPlacement = ({ template }: Task): boolean =>
     template.placement === placement && placement !== entry.service.template.placement
-  const others = listKnownTasks(entry, seen).filter(task => !isWanted(task) || hasOldPlacement(task))
+  const others = listKnownTasks(entry, cluster).filter(task => !isWanted(task) || hasOldPlacement(task))
   const version = findWantedVersion(previous, others)
   return others.filter(({ template }) => template.version === version)
 }

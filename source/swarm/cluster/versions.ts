@@ -22,9 +22,7 @@ import {
   haveSameTasks,
   listKnownTasks,
   listPreviousTasks,
-  NONE_SEEN,
   readPreviousVersion,
-  type SeenTasks,
   wouldBeRejectedToo,
 } from './task-version.ts'
 import { isUpdateFailing, judgeUpdate } from './update-condition.ts'
@@ -68,8 +66,8 @@ const waitsForNode = ({ downReason }: Slot): boolean =>
  * After several start-first deploys, a task of the previous version may still wait beside the old one. A rollback would stop
  * the old task, and rely on one that the scheduler has dropped.
  */
-export function hasWaitingPreviousTask(entry: ClusterService): boolean {
-  const waiting = listPreviousTasks(entry, NONE_SEEN).filter(
+export function hasWaitingPreviousTask(entry: ClusterService, cluster: Cluster): boolean {
+  const waiting = listPreviousTasks(entry, cluster).filter(
     task => task.desired === 'running' && mayBeDropped(task, entry.service),
   )
   return waiting.some(task => entry.slots.some(({ isRunning, tasks }) => isRunning && tasks.includes(task)))
@@ -86,17 +84,16 @@ export type PreviousVersion =
   /** No task shows how it runs. */
   | 'unknown'
 
-export const judgePreviousVersion = memoizeLast(
-  (entry: ClusterService, now: number, seen: SeenTasks): PreviousVersion => {
-    const crashes = listPresentCrashes(entry)
-    const tasks = listPreviousTasks(entry, seen)
-    if (hasSameStartFault(entry, crashes, tasks) || hasCrashedAlike(entry, crashes, tasks, now)) return 'fails-alike'
-    const ownCrashes = tasks.filter(task => hasCrashed(task, entry.kind) && !isEvicted(task))
-    const workedAt = findLastWork(tasks, [...crashes, ...ownCrashes], now)
-    if (ownCrashes.some(({ stateAt }) => stateAt > workedAt)) return 'failed'
-    return workedAt > 0 ? 'worked' : 'unknown'
-  },
-)
+export const judgePreviousVersion = memoizeLast((entry: ClusterService, cluster: Cluster): PreviousVersion => {
+  const now = cluster.snapshot.takenAt
+  const crashes = listPresentCrashes(entry)
+  const tasks = listPreviousTasks(entry, cluster)
+  if (hasSameStartFault(entry, crashes, tasks) || hasCrashedAlike(entry, crashes, tasks, now)) return 'fails-alike'
+  const ownCrashes = tasks.filter(task => hasCrashed(task, entry.kind) && !isEvicted(task))
+  const workedAt = findLastWork(tasks, [...crashes, ...ownCrashes], now)
+  if (ownCrashes.some(({ stateAt }) => stateAt > workedAt)) return 'failed'
+  return workedAt > 0 ? 'worked' : 'unknown'
+})
 
 /** Whether the previous version has last failed with the same error as the present one, and about as quickly. */
 function hasCrashedAlike(
@@ -134,14 +131,15 @@ function failsByOldVolume({ error }: Task, service: Service): boolean {
  * The last image that has worked, with the digest of its task, if later ones fail. `null` if it is the present one, if it
  * has crashed since, or if another image would not help.
  */
-export function findWorkingImage(entry: ClusterService, now: number, seen: SeenTasks): string | null {
+export function findWorkingImage(entry: ClusterService, cluster: Cluster): string | null {
+  const now = cluster.snapshot.takenAt
   const { service, kind } = entry
   const crashes = listPresentCrashes(entry).filter(task => task.state !== 'rejected' || isMissingImage(task.error))
   // An older migration must not run again.
   if (crashes.length === 0 || kind !== 'server') return null
   // An idle slot keeps its old tasks. After a longer break, Swarm may have deleted the tasks of a later image that has worked.
   const since = findLastUpdateTime(service) - HOUR_MS
-  const tasks = listKnownTasks(entry, seen).toSorted((one, other) => other.createdAt - one.createdAt)
+  const tasks = listKnownTasks(entry, cluster).toSorted((one, other) => other.createdAt - one.createdAt)
   const last = tasks.find(
     task => (isTerminal(task.state) || task.desired === 'running') && findLastWork([task], crashes, now) > since,
   )
@@ -201,10 +199,11 @@ function hasFailedSinceUpdate({ service, kind, slots }: ClusterService, now: num
  * The previous version of a service, while a rollback to it may be needed: the update has not finished, or none of its
  * tasks has worked. Otherwise `null`.
  */
-export function findRollbackTarget(entry: ClusterService, now: number): Service | null {
+export function findRollbackTarget(entry: ClusterService, cluster: Cluster): Service | null {
+  const now = cluster.snapshot.takenAt
   const { service, kind, running, desired } = entry
   if (kind === 'job' || !hasVersionToReturnTo(service)) return null
-  if (judgePreviousVersion(entry, now, NONE_SEEN) === 'fails-alike') return null
+  if (judgePreviousVersion(entry, cluster) === 'fails-alike') return null
   const isUnfinished = hasUnfinishedUpdate(service) && judgeUpdate(entry, now) !== 'done'
   const isDown = kind === 'server' && running === 0 && desired > 0
   const hasNeverRun = isDown && judgeUpdate(entry, now, UPDATE_PROOF.downService) !== 'done'

@@ -11,7 +11,6 @@ import { explainFailure } from '../../../dashboard/state/explain-failure.ts'
 import { findReadingSource } from '../../../dashboard/state/hosts.ts'
 import { isQuorumOutdated, toKnownQuorum } from '../../../dashboard/state/manager-states.ts'
 import type { Reading } from '../../../dashboard/state/observations.ts'
-import { seenTasksOf } from '../../../dashboard/state/slot-tasks.ts'
 import type { State } from '../../../dashboard/state/state.ts'
 import { judgeCluster } from '../../../operations/remedies/judge-cluster.ts'
 import { failCommand, printMessage } from '../../../process/messages.ts'
@@ -115,14 +114,10 @@ export function printVerdict(state: State, source: Pick<Source, 'kind' | 'name'>
 function printReading(state: State, reading: Reading, source: StatusSource, options: PrintOptions): number {
   const isOld = isQuorumOutdated(state)
   const cluster = { ...reading.cluster, quorum: toKnownQuorum(state, reading.cluster.quorum) }
-  const { problems, advice } = judgeCluster(
-    cluster,
-    {
-      addressUse: addressUseOf(state),
-      networks: knownNetworksOf(state),
-    },
-    seenTasksOf(state),
-  )
+  const { problems, advice } = judgeCluster(cluster, {
+    addressUse: addressUseOf(state),
+    networks: knownNetworksOf(state),
+  })
   const noLeader = createNoLeaderProblem(explainNeededManagers(cluster.quorum.members.length))
   const judgement = {
     advice,

@@ -11,14 +11,12 @@ import { diagnoseWithMaintenance } from '../../../operations/remedies/judge-clus
 import type { Remedy } from '../../../operations/remedies/remedy.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
 import type { DiagnosisContext, Finding } from '../../../swarm/doctor/finding.ts'
 import { findServiceId, type Subject } from '../../../swarm/doctor/subject.ts'
 import { addressUseOf, knownNetworksOf } from '../../state/address-use.ts'
 import { type ObservedContext, observedContextOf } from '../../state/diagnosis-context.ts'
 import { lacksTasks, liveStateOf } from '../../state/live-state.ts'
 import { findAllHealth } from '../../state/node-reports.ts'
-import { seenTasksOf } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 
 /** The doctor's findings in the last reading. Empty before the first one. The same list while nothing changes. */
@@ -42,11 +40,11 @@ const NO_FINDINGS: readonly Finding[] = []
 /** The fixes for a subject of a finding. They also rest on the tasks that Swarm has deleted since the dashboard saw them. */
 export function findShownRemedies(finding: Finding, subject: Subject, state: State): readonly Remedy[] {
   const cluster = state.swarm.reading?.cluster
-  return cluster === undefined ? [] : findRemediesCached(subject, finding, cluster, seenTasksOf(state))
+  return cluster === undefined ? [] : findRemediesCached(subject, finding, cluster)
 }
 
-const findRemediesCached = memoizeLast((subject: Subject, finding: Finding, cluster: Cluster, seen: SeenTasks) =>
-  findRemedies(finding, subject, cluster, seen),
+const findRemediesCached = memoizeLast((subject: Subject, finding: Finding, cluster: Cluster) =>
+  findRemedies(finding, subject, cluster),
 )
 
 /** Whether a fix for a problem of the service is its rollback. Otherwise, neither the key bar nor a page suggests that key. */

@@ -3,7 +3,6 @@ import { listNames, MAX_SHOWN_NAMES } from '../../../basics/name-lists.ts'
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import { isDiagnostic, manualRemedy, mergeRemedies, type Remedy } from '../../../operations/remedies/remedy.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
 import { CHECKED_TOPICS } from '../../../swarm/doctor/diagnose.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import { listFaultLines } from '../../../swarm/network/explain-fault.ts'
@@ -12,7 +11,6 @@ import { QUIET, SEVERITY_LOOKS } from '../../../text/theme/theme.ts'
 import { type Fact, factList } from '../../components/facts/fact.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
-import { seenTasksOf } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { advicePanel } from '../panels/advice-panel.tsx'
 import { findSelectedRow } from '../panels/rows.ts'
@@ -42,7 +40,7 @@ function askSelectedRow<T>(state: State, ask?: (row: DoctorRow, state: State) =>
 function listFacts(state: State): readonly Fact[] {
   const [row, { reading }] = [findSelectedRow(state, DOCTOR), state.swarm]
   if (row === null || reading === null) return CHECKED
-  return explainRow(row, findRowRemedies(row, state), reading.cluster, state.settings.bindings, seenTasksOf(state))
+  return explainRow(row, findRowRemedies(row, state), reading.cluster, state.settings.bindings)
 }
 
 const CHECKED = factList(
@@ -51,13 +49,7 @@ const CHECKED = factList(
 )
 
 const explainRow = memoizeLast(
-  (
-    row: DoctorRow,
-    own: readonly Remedy[],
-    cluster: Cluster,
-    keys: readonly KeyBinding[],
-    seen: SeenTasks,
-  ): readonly Fact[] => {
+  (row: DoctorRow, own: readonly Remedy[], cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] => {
     const { finding, subject, isPart } = row
     const { text, why } = explainFinding(finding, cluster.snapshot.takenAt)
     const title = (isPart ? `${subject?.name}: ${text}` : text).replace(LAST_LINE_ENDS, '')
@@ -66,7 +58,7 @@ const explainRow = memoizeLast(
       const repeat = { label: 'then', text: `check the ${finding.part} again, in the tab Network` }
       return [heading, ...troubleFacts('fault', [...listFaultLines(finding.fault), repeat])]
     }
-    const remedies = listRemedies(row, own, cluster, keys, seen)
+    const remedies = listRemedies(row, own, cluster, keys)
     const names = listSubjectNames(row)
     const affected = { label: 'affects', text: names.length > MAX_SHOWN_NAMES ? listNames(names, MAX_AFFECTED) : '' }
     return [
@@ -91,11 +83,10 @@ function listRemedies(
   own: readonly Remedy[],
   cluster: Cluster,
   keys: readonly KeyBinding[],
-  seen: SeenTasks,
 ): readonly Remedy[] {
   const { finding, subject } = row
   if (subject === null)
-    return mergeRemedies(finding.subjects, one => findRemedies(finding, one, cluster, seen)).map(
+    return mergeRemedies(finding.subjects, one => findRemedies(finding, one, cluster)).map(
       ({ effect, instruction, risks }) => ({ ...manualRemedy(effect, instruction), risks }),
     )
   return own.map(remedy => {

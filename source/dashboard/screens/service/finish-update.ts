@@ -24,7 +24,6 @@ import {
   RECREATE_SERVICE_ADVICE,
 } from '../../../swarm/cluster/removed-references.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
-import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
 import { judgePauseOutlook } from '../../../swarm/cluster/update-condition.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate, isShortAfterUpdate } from '../../../swarm/cluster/updates.ts'
@@ -68,14 +67,9 @@ const OPERATION_NAMES: Readonly<Record<WayToFinish, string>> = {
 }
 
 /** How to finish an update that Swarm does not finish: the key and the command for each way. */
-export function finishFacts(
-  entry: ClusterService,
-  cluster: Cluster,
-  keys: readonly KeyBinding[],
-  seen: SeenTasks,
-): readonly Fact[] {
+export function finishFacts(entry: ClusterService, cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] {
   const fixes = listUpdateFixes(entry, cluster)
-  const remedies = guardRemedies(listFinishSteps(entry, cluster, fixes), cluster, { service: entry, seen })
+  const remedies = guardRemedies(listFinishSteps(entry, cluster, fixes), cluster, { service: entry })
   const withKey = (remedy: Remedy): Remedy => {
     const key =
       remedy.keyAction !== null && remedy.keyAction in OPERATION_NAMES ? findKeyName(keys, remedy.keyAction) : ''

@@ -21,7 +21,6 @@ import {
   PROBABLY_UNHEALTHY,
   shortenPullError,
 } from '../../../swarm/cluster/task-end.ts'
-import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
 import {
   explainStoppedUpdate,
   findPausingFailure,
@@ -52,7 +51,6 @@ import type { KeyBinding } from '../../state/key-bindings.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
 import { findKnownUntil, isStale } from '../../state/last-known.ts'
 import { screenOf } from '../../state/screen.ts'
-import { seenTasksOf } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
 import { finishFacts, isUpdateStopped } from './finish-update.ts'
@@ -62,30 +60,16 @@ export function progressFacts(state: State, service = findShownService(state)): 
   const cluster = state.swarm.reading?.cluster
   if (service === null || cluster === undefined) return []
   const knownUntil = findKnownUntil(state)
-  const facts = factsOf(
-    service,
-    cluster,
-    Math.floor(knownUntil / SECOND_MS) * SECOND_MS,
-    listChangeBindings(state),
-    seenTasksOf(state),
-  )
+  const facts = factsOf(service, cluster, Math.floor(knownUntil / SECOND_MS) * SECOND_MS, listChangeBindings(state))
   if (!isStale(state)) return facts
   const time = formatClockTime(knownUntil, state.ui.preferences.timeZone)
   return facts.toSpliced(1, 0, fact('last known', span(`all of this is as of ${time}`)))
 }
 
 const factsOf = memoizeLast(
-  (
-    entry: ClusterService,
-    cluster: Cluster,
-    now: number,
-    keys: readonly KeyBinding[],
-    seen: SeenTasks,
-  ): readonly Fact[] => {
+  (entry: ClusterService, cluster: Cluster, now: number, keys: readonly KeyBinding[]): readonly Fact[] => {
     if (isJob(entry.service)) return jobFacts(entry, cluster, now)
-    return hasUnfinishedUpdate(entry.service)
-      ? updateFacts(entry, cluster, now, keys, seen)
-      : idleFacts(entry, cluster, now)
+    return hasUnfinishedUpdate(entry.service) ? updateFacts(entry, cluster, now, keys) : idleFacts(entry, cluster, now)
   },
 )
 
@@ -95,7 +79,6 @@ function updateFacts(
   cluster: Cluster,
   now: number,
   keys: readonly KeyBinding[],
-  seen: SeenTasks,
 ): readonly Fact[] {
   const { service } = entry
   const { update } = service
@@ -117,7 +100,7 @@ function updateFacts(
     ...(isStopped || update.message === '' ? [] : [fact('message', span(update.message))]),
     ...(isPaused ? causeFacts(entry, cluster) : []),
     ...(stalled === null ? [] : stalledFacts(stalled, now)),
-    ...(isStopped ? finishFacts(entry, cluster, keys, seen) : []),
+    ...(isStopped ? finishFacts(entry, cluster, keys) : []),
     ...(update.startedAt === null ? [] : [fact('started', span(formatAge(update.startedAt, now)))]),
     fact('pace', span(formatUpdatePace(settings))),
     ...(isStopped ? [] : [fact('next', span(formatRemaining(slots, settings, update, now)))]),

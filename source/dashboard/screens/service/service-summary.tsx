@@ -33,7 +33,6 @@ import { Line } from '../../components/line.tsx'
 import { swarmNow } from '../../state/clock.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
-import { seenTasksOf } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import { hasRollbackFix } from '../doctor/diagnosis.ts'
@@ -119,7 +118,7 @@ function updateRow(entry: ClusterService, cluster: Cluster, state: State): Row {
   )
   const keys = formatWaysToFinish(ways, listChangeBindings(state))
   const reason = explainUpdate(entry, cluster, problem, state)
-  const isFailing = problem === 'failing' && findSuspectPeer(entry, cluster, seenTasksOf(state)) === null
+  const isFailing = problem === 'failing' && findSuspectPeer(entry, cluster) === null
   const change = update.state === 'completed' ? 'update' : 'rollback'
   return [
     span(isFailing ? `failing after the ${change}` : `${text}${counts}`, updateLook(update.state, problem)),

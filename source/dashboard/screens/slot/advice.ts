@@ -77,8 +77,8 @@ export function startupErrorFacts(context: SlotContext, hasCause: boolean): read
 }
 
 /** Another service whose outage may be the cause. `cause`: that of the error, which has the label then. */
-export function peerFacts({ service, cluster, seen }: SlotContext, cause: SlotCause | null): readonly Fact[] {
-  const peer = findSuspectPeer(service, cluster, seen)
+export function peerFacts({ service, cluster }: SlotContext, cause: SlotCause | null): readonly Fact[] {
+  const peer = findSuspectPeer(service, cluster)
   if (peer === null) return []
   const opens = screenOf({ kind: 'service', id: peer.service.id })
   return [{ id: 'peer', label: cause === null ? 'cause' : '', parts: [span(explainSuspectPeer(peer), WARNING)], opens }]
@@ -98,12 +98,12 @@ const INLINE_COMMAND = /: docker .*/
 
 /** The remedies for the slot, then the ways to finish the update of its service. */
 function listAdvice(context: SlotContext): readonly Remedy[] {
-  const { service: entry, cluster, seen } = context
+  const { service: entry, cluster } = context
   // The page shows the last lines of the log itself.
   const remedies = listSlotRemedies(context).filter(({ keyAction }) => keyAction !== 'logs')
   const steps = isUpdateStopped(entry, cluster) ? listFinishSteps(entry, cluster, remedies) : remedies
   return steps.length > 0
-    ? guardRemedies(steps, cluster, { service: entry, seen })
+    ? guardRemedies(steps, cluster, { service: entry })
     : guardRemedies(listPrecautions(context), cluster, { service: entry, isTip: true })
 }
 

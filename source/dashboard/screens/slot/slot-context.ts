@@ -1,5 +1,4 @@
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
 import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { ContainerEnds } from '../../../swarm/snapshot/container-end.ts'
@@ -12,8 +11,6 @@ export type SlotContext = {
   readonly slot: Slot
   /** Newest first. */
   readonly tasks: readonly ObservedTask[]
-  /** The tasks of all slots and services. */
-  readonly seen: SeenTasks
   readonly cluster: Cluster
   readonly now: number
   /** `null` before the networks were read. */

@@ -20,7 +20,6 @@ import { explainMissingData, findMissingData } from '../../../swarm/cluster/loca
 import { KEEPS_RUNNING_LABEL, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { findCurrentTask, findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
-import type { SeenTasks } from '../../../swarm/cluster/task-version.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { checkExtraTasks } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
@@ -41,7 +40,7 @@ import { swarmNow } from '../../state/clock.ts'
 import { findKnownUntil, findStoppedNodes, formatRunningCount, isStale } from '../../state/last-known.ts'
 import { findResource } from '../../state/resource.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
-import { findObservedTasks, seenTasksOf } from '../../state/slot-tasks.ts'
+import { findObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { explainProblem, formatSlotProblem } from '../problems/explain-problem.ts'
 import { problemLook, problemsOf } from '../problems/problems.ts'
@@ -75,7 +74,7 @@ export function slotFacts(state: State): readonly Fact[] {
   const answer = findResource(state, { kind: 'networks' })?.value ?? null
   const containers = state.past === null ? state.swarm.containerEnds : NO_CONTAINER_ENDS
   const { slot: key } = screen.ref
-  const facts = factsOf(service, cluster, key, tasks, seenTasksOf(state), now, answer, containers, isStale(state))
+  const facts = factsOf(service, cluster, key, tasks, now, answer, containers, isStale(state))
   const slot = service.slots.find(other => other.key === key)
   if (slot === undefined) return facts
   const parts = isStale(state) ? describeLastKnown(state, slot, cluster) : null
@@ -127,7 +126,6 @@ const factsOf = memoizeLast(
     cluster: Cluster,
     key: string,
     tasks: readonly ObservedTask[],
-    seen: SeenTasks,
     now: number,
     answer: unknown,
     containers: ContainerEnds,
@@ -141,7 +139,6 @@ const factsOf = memoizeLast(
         service,
         slot: { ...slot, downReason: findCurrentDownReason(slot, now) },
         tasks,
-        seen,
         cluster,
         now,
         networks,
