@@ -1,6 +1,7 @@
 import { formatNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
-import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
+import { mayBeDropped } from '../swarm/cluster/pending-tasks.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
 import { explainUntriedImage } from './consequences/any-update.ts'
@@ -10,7 +11,7 @@ import { findDataEffectOfNodeChange } from './data/data-effect.ts'
 import { explainWaitingTasks } from './data/shared-writes.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged } from './progress/progress.ts'
-import { type Risk, warning } from './risks/risk.ts'
+import { createClauseRisk, type Risk, warning } from './risks/risk.ts'
 
 export type Activate = { readonly kind: 'activate' } & AvailabilityChange
 
@@ -56,11 +57,19 @@ function explainActivation(entry: ClusterNode, cluster: Cluster): readonly Conse
   ]
 }
 
-/** Warns of the updates that continue when the node, changed to `changed`, takes their waiting tasks. */
+/** Warns of the updates that continue when the node, changed to `changed`, takes their waiting tasks, and of dropped tasks. */
 export const explainAdmittedUpdates = (changed: Node, entry: ClusterNode, cluster: Cluster): readonly Risk[] =>
-  cluster.services
-    .filter(service => findAdmitted(changed, entry, service, cluster).length > 0)
-    .flatMap(waiting => explainWaitingUpdate(waiting, cluster))
+  cluster.services.flatMap(waiting => {
+    const slots = findAdmitted(changed, entry, waiting, cluster)
+    return slots.length === 0 ? [] : [...explainWaitingUpdate(waiting, cluster), ...explainDroppedTasks(slots, waiting)]
+  })
+
+/** A plan can't show this: its copy of the swarm has a new leader, which tries all tasks again. */
+function explainDroppedTasks(slots: readonly Slot[], { service }: ClusterService): readonly Risk[] {
+  const isDropped = slots.some(({ liveTask }) => liveTask !== null && mayBeDropped(liveTask, service))
+  const clause = 'may need a force update afterwards, because Swarm drops pending tasks when their service changes'
+  return isDropped ? [createClauseRisk('warning', 'dropped-task', service, clause)] : []
+}
 
 export const explainWaitingUpdate = (waiting: ClusterService, cluster: Cluster): readonly Risk[] => [
   ...explainUntriedImage(waiting),

@@ -1,6 +1,7 @@
 import { formatShortDuration } from '../basics/durations.ts'
 import { DAY_MS } from '../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import { judgePreviousVersion } from '../swarm/cluster/earlier-versions.ts'
 import { isApiBelow } from '../swarm/cluster/engine-versions.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement.ts'
 import { createWantedFilter, haveSameTasks, readPreviousVersion } from '../swarm/cluster/task-version.ts'
@@ -99,6 +100,11 @@ function explainDoubtfulTarget(entry: ClusterService, old: Service, cluster: Clu
     return [
       guess(danger('may-stay-down', entry, `No available node can run the previous version: ${name} may stay down`)),
     ]
+  const previous = judgePreviousVersion(entry, cluster)
+  if (previous === 'fails-alike')
+    return [danger('may-stay-down', entry, `The previous version has the same fault: ${name} may stay down`)]
+  if (previous === 'failed')
+    return [warning('may-fail', entry, `The previous version may fail too: its tasks have crashed`)]
   const survivors = findUpdateSlots(entry).flatMap(slot =>
     slot.stage === 'old' && slot.slot.runningTasks.includes(slot.task) ? slot.task : [],
   )

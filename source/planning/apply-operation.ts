@@ -103,12 +103,17 @@ function findServiceWithUntriedSpec(
   if (operation.kind === 'edit-service' || operation.kind === 'replace-versions') return services[operation.serviceId]
   if (operation.kind === 'roll-back') {
     const service = services[operation.serviceId]
-    const { ContainerSpec, Resources } = service?.previous?.spec.TaskTemplate ?? {}
-    const hasFailed = ({ serviceId, spec, status }: StoredTask): boolean =>
-      serviceId === operation.serviceId &&
-      hasEndedByItself(status) &&
-      isSameSpec([spec.ContainerSpec, spec.Resources], [ContainerSpec, Resources])
-    return Object.values(tasks).some(hasFailed) ? undefined : service
+    const hasFailed = ({ ContainerSpec, Resources }: StoredTask['spec'] = {}): boolean =>
+      Object.values(tasks).some(
+        ({ serviceId, spec, status }) =>
+          serviceId === operation.serviceId &&
+          hasEndedByItself(status) &&
+          isSameSpec([spec.ContainerSpec, spec.Resources], [ContainerSpec, Resources]),
+      )
+    // If both versions have failed, the cause may have been outside of them. The confirmation has its own warning for that.
+    return hasFailed(service?.previous?.spec.TaskTemplate) && !hasFailed(service?.spec.TaskTemplate)
+      ? undefined
+      : service
   }
   if (operation.kind !== 'change-image') return undefined
   const image = resolvedImageOf(operation)

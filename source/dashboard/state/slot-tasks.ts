@@ -23,17 +23,6 @@ export function findObservedTasks(state: State, service: ClusterService, slot: s
 const NONE: SlotTasks = []
 
 /**
- * Gives a cluster the tasks of earlier readings. `lastListed`: the tasks of the reading before by service ID, if the history
- * does not include their deletion yet.
- */
-export const createSeenTasks =
-  (history: TaskHistory, lastListed: Groups<Task> = NO_GROUPS) =>
-  (entry: ClusterService): readonly Task[] => [
-    ...[...observedTasksBySlot(history, entry).values()].flat().map(({ task }) => task),
-    ...(lastListed.get(entry.service.id) ?? NO_TASKS),
-  ]
-
-/**
  * By `Slot.key`, including slots that the service no longer has. The result is not cached by the history, because the
  * past keeps old histories, and would keep their results too.
  */
@@ -71,9 +60,7 @@ const isSameObservation = (one: ObservedTask, other: ObservedTask): boolean =>
 /** The first task that Swarm lists stays first, because it is the current task of the slot. */
 function mergeTasks(listed: SlotTasks, deleted: SlotTasks, service: Service): SlotTasks {
   const [live] = listed
-  const oldestFirst = [...listed, ...deleted].sort((one, other) => one.task.createdAt - other.task.createdAt)
-  const dated = dateDeletedTasks(oldestFirst, { service, tasksOfService: NO_TASKS, tasksByNode: NO_GROUPS })
-  const past = dated
+  const past = dateDeletedTasks([...listed, ...deleted], service)
     .filter(observed => observed !== live)
     .sort((one, other) => other.task.createdAt - one.task.createdAt)
   return live === undefined ? past : [live, ...past]

@@ -111,7 +111,12 @@ export function hasOtherContent(drawn: State, state: State): boolean {
   const [before, after] = [drawn.swarm.reading, state.swarm.reading]
   return (
     before?.host !== after?.host ||
-    differs(before?.cluster ?? null, after?.cluster ?? null, ['snapshot', 'lastNodeNames', 'listSeenTasks']) ||
+    differs(before?.cluster ?? null, after?.cluster ?? null, [
+      'snapshot',
+      'lastNodeNames',
+      'deletedTasks',
+      'lastTasksByService',
+    ]) ||
     diagnosisOf(drawn) !== diagnosisOf(state) ||
     problemsOf(drawn) !== problemsOf(state)
   )

@@ -171,3 +171,7 @@ export const isAffected = ({ change, tasks, problems }: PlannedObject): boolean 
   tasks !== null ||
   problems.some(({ kind }) => kind === 'job' || kind === 'engine') ||
   (change !== 'unchanged' && change !== 'refused')
+
+/** Whether the time that its tasks need to start is unknown. The durations of the plan are then only an assumption. */
+export const hasUnknownStart = ({ problems }: PlannedObject): boolean =>
+  problems.some(({ risk }) => risk?.kind === 'unknown-start')

@@ -3,7 +3,7 @@ import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { ACCEPT_DATA_LOSS_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import { formatTolerance, formatToleranceChange } from '../consequences/tolerance.ts'
-import { type CommandPlan, isAffected, judgePlan, type PlanResult } from './command-plan.ts'
+import { type CommandPlan, hasUnknownStart, isAffected, judgePlan, type PlanResult } from './command-plan.ts'
 import { explainPlannedObject, formatObjectName, type PlanEntry } from './explain-planned-object.ts'
 import { listTrouble, type PlanTrouble } from './list-trouble.ts'
 
@@ -91,8 +91,9 @@ function listNotes(plan: CommandPlan): readonly string[] {
   ]
 }
 
-/** Empty if the plan was stopped. */
-export function explainCommandDuration({ isSettled, exitCode, durationMs }: CommandPlan): readonly string[] {
+/** Empty if the plan was stopped, or does not know the time of a start. */
+export function explainCommandDuration({ isSettled, exitCode, durationMs, objects }: CommandPlan): readonly string[] {
   const duration = formatRoughDuration(durationMs)
-  return isSettled && exitCode !== null ? [`Takes ${duration === A_MOMENT ? '' : 'about '}${duration}`] : []
+  const isKnown = isSettled && exitCode !== null && !objects.some(hasUnknownStart)
+  return isKnown ? [`Takes ${duration === A_MOMENT ? '' : 'about '}${duration}`] : []
 }

@@ -4,6 +4,7 @@ import { compareNaturally, formatCount, shortenText } from '../../basics/text.ts
 import { formatImage, formatImageBeside, formatImageChange } from '../../swarm/cluster/docker-format.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import {
+  hasUnknownStart,
   MAX_LISTED_NODES,
   type PlannedField,
   type PlannedObject,
@@ -37,13 +38,8 @@ const SIGNS = {
   removed: '-',
 } as const satisfies Record<PlannedObject['change'], PlanEntry['sign']>
 
-function explainChange({
-  change,
-  fields,
-  outline = fields,
-  tasks,
-  keepsNoTask = false,
-}: PlannedObject): readonly PlanLine[] {
+function explainChange(object: PlannedObject): readonly PlanLine[] {
+  const { change, fields, outline = fields, tasks } = object
   const line = (...parts: readonly string[]): PlanLine => ({ text: parts.filter(Boolean).join(', ') })
   switch (change) {
     case 'created': {
@@ -70,7 +66,7 @@ function explainChange({
           isSetting: true,
         }),
       )
-      return [...settings, line(...(tasks === null ? [] : formatTasks(tasks, keepsNoTask)))]
+      return [...settings, line(...(tasks === null ? [] : formatTasks(tasks, object)))]
     }
   }
 }
@@ -114,13 +110,13 @@ const CONTEXT_LENGTH = 12
 /** `all 6 tasks replaced`, `2 at a time`, `about 1 min 20 s`, `at least 5 running`. */
 function formatTasks(
   { slots, parallelism, lowestRunning, durationMs }: PlannedTasks,
-  keepsNoTask: boolean,
+  object: PlannedObject,
 ): readonly string[] {
   const moved = slots.filter(({ change }) => change === 'moved')
   const count = moved.length + slots.filter(({ change }) => change === 'replaced').length
   const unplaced = slots.filter(({ change }) => change === 'unplaced').length
   const route = `from ${formatNames(listNodes(moved, 'from'))} to ${formatPlaces(moved)}`
-  const tasks = `${keepsNoTask && count > 1 ? 'all ' : ''}${formatCount(count, 'task')}`
+  const tasks = `${object.keepsNoTask && count > 1 ? 'all ' : ''}${formatCount(count, 'task')}`
   const replaced =
     moved.length === count
       ? [`${tasks} moved ${route}`]
@@ -132,7 +128,7 @@ function formatTasks(
     formatStopped(slots),
     unplaced === 0 ? '' : `${formatCount(unplaced, 'task')} can't be scheduled`,
     count < 2 || parallelism === null ? '' : parallelism === 0 ? 'all at once' : `${parallelism} at a time`,
-    count === 0 || duration === A_MOMENT ? '' : `about ${duration}`,
+    count === 0 || duration === A_MOMENT || hasUnknownStart(object) ? '' : `about ${duration}`,
     count === 0 || lowestRunning === 0 ? '' : `at least ${lowestRunning} running`,
   ]
 }

@@ -6,9 +6,12 @@ import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { isRecycling } from '../../swarm/cluster/slot-condition.ts'
 import { judgePausedUpdate } from '../../swarm/cluster/update-condition.ts'
+import { hasNeverBeenHealthy } from '../../swarm/cluster/versions.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
+import { readTaskTemplate } from '../../swarm/snapshot/task-template.ts'
+import { setImage } from '../changes/image-resolution.ts'
 import { explainSharedWrites } from '../data/shared-writes.ts'
-import { type Risk, warning } from '../risks/risk.ts'
+import { createClauseRisk, type Risk, warning } from '../risks/risk.ts'
 import {
   findAddressRace,
   findOtherSystem,
@@ -16,6 +19,7 @@ import {
   formatLastingHarm,
   guessOutage,
 } from '../risks/service-risks.ts'
+import { specOf } from '../service-edit/merge-specs.ts'
 import { explainRunningUpdate } from './any-update.ts'
 import { type Consequence, guess, info } from './consequence.ts'
 
@@ -37,10 +41,15 @@ export function explainReplacement(entry: ClusterService, cluster: Cluster, imag
       where: mode.kind === 'global' ? ` on ${formatCount(tasks, 'node')}` : '',
     }),
     ...(paused.length === 0 ? [] : [info(max => `Skips paused nodes: ${formatNames(paused, max)}`)]),
-    ...findReplacementRisks(entry, { ...service, image: image ?? service.image }, cluster),
+    ...findReplacementRisks(entry, image === undefined ? service : withImage(service, image), cluster),
     ...explainShortage(entry),
     ...explainRunningUpdate(entry, cluster, image === undefined ? 'Resumes' : 'Replaces'),
   ]
+}
+
+function withImage(service: Service, image: string): Service {
+  const template = readTaskTemplate(setImage(specOf(service), { image }).TaskTemplate)
+  return { ...service, image, template }
 }
 
 /** The risks of replacing the tasks of a service by those of `next`, with the update settings of `next`. */
@@ -50,8 +59,11 @@ export function findReplacementRisks(entry: ClusterService, next: Service, clust
   // If the new tasks fail, an outage lasts longer than a moment. `explainRunningUpdate` warns of that.
   const isFailing =
     next.image === entry.service.image && judgePausedUpdate(entry, cluster.snapshot.takenAt) === 'failing'
+  const stopsAll = listPausedNodes(entry, cluster).length === 0 && stopsAllTasks(entry, next)
+  const unknownStart = explainUnknownStart(entry, next, stopsAll, cluster)
   return [
-    ...(!isFailing && listPausedNodes(entry, cluster).length === 0 ? findOutage(entry, next) : []),
+    ...unknownStart,
+    ...(stopsAll && !isFailing && unknownStart.length === 0 ? [explainOutage(entry)] : []),
     ...explainSharedWrites(entry, next, cluster),
     ...(isWorking ? findStartRisksAnywhere(entry, next, entry.running > 1, cluster) : []),
     ...findAddressRace(entry, formatHarmWithoutAddress(entry, next), cluster),
@@ -119,18 +131,45 @@ const countAtOnce = ({ settings }: Service, tasks: number): number =>
 
 const formatDelay = (ms: number): string => (ms % MINUTE_MS === 0 ? `${ms / MINUTE_MS} min` : `${ms / SECOND_MS} s`)
 
-/**
- * If all running tasks stop at once, the service is down until the new ones run. With a single task this is
- * unavoidable. With several tasks the settings cause it, which is rarely intended.
- */
-function findOutage(entry: ClusterService, next: Service): readonly Risk[] {
+/** Whether all running tasks of a server may stop at once. After an unfinished update, Swarm keeps those that match `next`. */
+function stopsAllTasks(entry: ClusterService, next: Service): boolean {
   const { kind, running } = entry
-  if (kind !== 'server') return []
-  if (next.settings.updateConfig.order === 'start-first' || running === 0 || countAtOnce(next, running) < running)
-    return []
-  const reason = running === 1 ? 'its only running task stops first' : `all ${running} tasks stop at once`
+  if (kind !== 'server' || running === 0 || next.settings.updateConfig.order === 'start-first') return false
+  return countAtOnce(next, running) >= running && !returnsToRunningTask(entry, next)
+}
+
+const returnsToRunningTask = ({ service, slots }: ClusterService, { template: { version } }: Service): boolean =>
+  version !== service.template.version &&
+  slots.some(({ runningTasks }) => runningTasks.some(task => task.template.version === version))
+
+/** With a single task, an outage is unavoidable. With several tasks the settings cause it, which is rarely intended. */
+function explainOutage(entry: ClusterService): Risk {
+  const reason = entry.running === 1 ? 'its only running task stops first' : `all ${entry.running} tasks stop at once`
   const outage = guessOutage(entry)
-  return [guess({ ...outage, text: `${outage.text}: ${reason}` })]
+  return guess({ ...outage, text: `${outage.text}: ${reason}` })
+}
+
+/** For an update that keeps the image of a version that has never been healthy. Plans then give no duration. */
+function explainUnknownStart(
+  entry: ClusterService,
+  next: Service,
+  stopsAll: boolean,
+  cluster: Cluster,
+): readonly Risk[] {
+  const { service } = entry
+  if (next.image !== service.image || returnsToRunningTask(entry, next) || !hasNeverBeenHealthy(entry, cluster))
+    return []
+  if (stopsAll)
+    return [
+      createClauseRisk(
+        'danger',
+        'unknown-start',
+        service,
+        'its last working task may stop until the new one is healthy',
+      ),
+    ]
+  const clause = 'this version has never been healthy, so the time of its start is unknown'
+  return [{ ...createClauseRisk('info', 'unknown-start', service, clause), isOngoing: true }]
 }
 
 /** Warns that an update starts a run at once, even if none was due. Only for services whose tasks are meant to end. */

@@ -24,8 +24,8 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
   const risks = [...findRisks(changes, cluster, plan), ...extraConsequences.filter(isRisk)]
   const kept = question.consequences.filter(consequence => outlastsPlan(consequence, plan))
   const rejections = findPlannedRejections(plan, cluster)
-  const races = risks.filter(({ kind }) => kind === 'no-address')
-  const credible = withoutDurations(plan, [...rejections, ...races, ...extraConsequences.filter(isRisk)])
+  const doubts = risks.filter(({ kind }) => kind === 'no-address' || kind === 'unknown-start')
+  const credible = withoutDurations(plan, [...rejections, ...doubts, ...extraConsequences.filter(isRisk)])
   const mayAffectTasks = kept.some(({ hasUnplannedTasks }) => hasUnplannedTasks)
   const isShown = (consequence: Consequence): boolean => !mayAffectTasks || consequence !== NO_TASKS_AFFECTED
   const data = explainPlannedData(plan, cluster)
@@ -51,14 +51,13 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
 }
 
 /**
- * The plan presumes that tasks start on nodes that reject them, and in full networks. Its times for these services would
- * mislead.
+ * The plan presumes that tasks start on nodes that reject them and in full networks, and that they are healthy at once. Its
+ * times for these services would mislead.
  */
 function withoutDurations(plan: Plan, risks: readonly Risk[]): Plan {
-  const rejections = risks.filter(({ kind }) => ['may-stay-down', 'rejected', 'no-address'].includes(kind))
-  const ids = new Set(
-    rejections.flatMap(({ weight, subjects }) => (weight === 'danger' ? subjects.map(({ id }) => id) : [])),
-  )
+  const misleads = ({ kind, weight }: Risk): boolean =>
+    kind === 'unknown-start' || (weight === 'danger' && ['may-stay-down', 'rejected', 'no-address'].includes(kind))
+  const ids = new Set(risks.filter(misleads).flatMap(({ subjects }) => subjects.map(({ id }) => id)))
   if (ids.size === 0) return plan
   const shortages = plan.shortages.filter(({ serviceId, isPermanent }) => isPermanent || !ids.has(serviceId))
   return { ...plan, shortages, isOpenEnded: true }

@@ -4,10 +4,10 @@
  */
 
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findRollbackTarget } from '../../swarm/cluster/earlier-versions.ts'
 import { hasDeployToUndo } from '../../swarm/cluster/task-version.ts'
 import { isServiceFailing } from '../../swarm/cluster/update-condition.ts'
 import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import { findRollbackTarget } from '../../swarm/cluster/versions.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'

@@ -9,12 +9,11 @@ import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding, FindingOf } from '../../swarm/doctor/finding.ts'
 import { findServiceId, type Subject } from '../../swarm/doctor/subject.ts'
 import { DEFAULT_HISTORY_LIMIT } from '../../swarm/rules/history-limit.ts'
-import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { formatNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { formatDockerCommand } from '../operation.ts'
 import { guardRemedies } from './guard-remedies.ts'
-import { correctUnknownKey } from './remedies-for-constraint.ts'
+import { correctUnknownKey, followRenamedNode } from './remedies-for-constraint.ts'
 import { listDataRecoverySteps } from './remedies-for-data.ts'
 import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
@@ -38,6 +37,7 @@ import {
 } from './remedies-for-nodes.ts'
 import { addRollback, remediesForPendingSlot } from './remedies-for-pending.ts'
 import { remediesForService } from './remedies-for-service.ts'
+import { remediesForStoppedUpdate } from './remedies-for-update.ts'
 import {
   activationRemedy,
   manualRemedy,
@@ -152,6 +152,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
           manualRemedy('bring-back', 'Start a node that meets its constraints, or activate it if its work is finished'),
         ]
       if (entry === undefined) return []
+      const renamed = followRenamedNode(entry, cluster)
+      if (renamed !== null) return [renamed]
       const words = needsLabel(entry.service)
         ? 'Give a node the label that the service needs, or correct its constraints'
         : 'Add a node that meets its constraints, or correct them'
@@ -207,14 +209,17 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       ]
     case 'node-unready':
       return [manualRemedy('look', `Check ${its} engine, and port 2377 between it and the managers`)]
-    case 'update-blocked': {
-      if (entry === undefined) return []
-      if (finding.stuck === undefined) return remediesForService(finding, entry, cluster)
-      const { task } = finding.stuck
-      return remediesForStuckTask(task, entry.service, formatNodeName(task.nodeId, cluster), cluster)
-    }
     case 'update-paused':
+      // The finding about the failing tasks has their fixes.
+      return entry === undefined ? [] : remediesForStoppedUpdate(entry, cluster, [])
     case 'update-stalled':
+    case 'update-blocked': {
+      if (finding.kind === 'update-stalled' && finding.renewed >= finding.total)
+        return [manualRemedy('look', 'Nothing to do: the next update corrects this state')]
+      return entry === undefined
+        ? []
+        : [...remediesForStoppedUpdate(entry, cluster), showTasks('Check what is blocking it')]
+    }
     case 'no-spare-node':
     case 'all-on-one-node':
     case 'mixed-digests':

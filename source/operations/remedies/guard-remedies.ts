@@ -48,9 +48,11 @@ export function guardRemedies(
     if ('remedy' in result) return [...listTiesBefore(result.remedy, keepsSpec, cluster), result.remedy]
     return result === firstRefused && !hasChange ? { ...manualRemedy('look', result.whyNot), risks: [] } : []
   })
+  const hasFix = remedies.some(remedy => !isDiagnostic(remedy) && !remedy.isLastResort)
+  const kept = hasFix ? remedies.filter(({ isLastResort }) => !isLastResort) : remedies
   // Removes a leading `Or`, and duplicates: the rules may have dropped the first alternative, or given two the same sentence.
-  const first = remedies.find(remedy => !isDiagnostic(remedy))
-  const worded = remedies.map(remedy => (remedy.instruction === first?.instruction ? asFirstChoice(remedy) : remedy))
+  const first = kept.find(remedy => !isDiagnostic(remedy))
+  const worded = kept.map(remedy => (remedy.instruction === first?.instruction ? asFirstChoice(remedy) : remedy))
   return [...new Map(worded.map(remedy => [`${remedy.instruction} ${remedy.command}`, remedy])).values()]
 }
 

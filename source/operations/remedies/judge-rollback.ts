@@ -1,5 +1,3 @@
-import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
-
 /*
  * The only place that decides whether a rollback is advised. Others propose one where it would fit, and the gate for advice
  * passes it through here. The doctor, the why page and the key bar show the result.
@@ -12,17 +10,11 @@ import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { formatImageBeside } from '../../swarm/cluster/docker-format.ts'
 import { findSuspectPeer, listDownPeers } from '../../swarm/cluster/down-peers.ts'
 import { hasTaskStuckOnError } from '../../swarm/cluster/down-reason.ts'
+import { findWorkingImage, hasWaitingPreviousTask, judgePreviousVersion } from '../../swarm/cluster/earlier-versions.ts'
+import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { isOnlyForced, readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isUpdateFailing, judgePauseOutlook, judgeUpdate } from '../../swarm/cluster/update-condition.ts'
-import {
-  findWorkingImage,
-  hasOtherVersion,
-  hasWaitingPreviousTask,
-  isUpdateSuspect,
-  judgePreviousVersion,
-  listPresentCrashes,
-  wasRolledBack,
-} from '../../swarm/cluster/versions.ts'
+import { hasOtherVersion, isUpdateSuspect, listPresentCrashes, wasRolledBack } from '../../swarm/cluster/versions.ts'
 import { explainNewPlacement } from '../data/new-placement.ts'
 import { isRollback, operationRemedy, type Proposal, type Remedy, rollbackRemedy } from './remedy.ts'
 
@@ -58,13 +50,14 @@ export const judgeRollback = memoizeLast((entry: ClusterService, cluster: Cluste
 
   if (wasRolledBack(service)) {
     const isFailing = (judgeUpdate(entry, now) === 'failing' && pause !== 'promising') || hasTaskStuckOnError(entry)
-    if (!isFailing || previous === 'failed') return 'none'
+    if (!isFailing || previous === 'failed' || previous === 'crashed-later') return 'none'
     if (previous === 'unknown') return 'again-if-worked'
     if (hasDownPeer) return 'if-cause'
     return hasNode ? 'again' : 'if-node'
   }
   if (pause !== null && pause !== 'failing') return 'if-failing'
-  if (hasDownPeer || (pause === null && listPresentCrashes(entry).length > 0)) return 'if-cause'
+  const mayHaveOtherCause = hasDownPeer || previous === 'crashed-later'
+  if (mayHaveOtherCause || (pause === null && listPresentCrashes(entry).length > 0)) return 'if-cause'
   if (!hasNode) return 'if-node'
   return previous === 'worked' ? 'certain' : 'if-worked'
 })
@@ -99,13 +92,19 @@ export function proposeWayBack(
     : []
 }
 
+const IF_CAUSE = 'If the last update is the cause'
 const ROLL_BACK_FIRST = 'Roll back first: the update is paused, and its new tasks fail'
 
 function proposeWorkingImage(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { id: serviceId, name, image: present } = entry.service
-  const image = findWorkingImage(entry, cluster)
-  if (image === null || !mayVersionBeCause(entry, cluster)) return []
-  const words = `Return to ${formatImageBeside(image, present)}, which has worked${formatDownPeers(entry, cluster)}`
+  const found = findWorkingImage(entry, cluster)
+  if (found === null || !mayVersionBeCause(entry, cluster)) return []
+  const { image, hasCrashedLater } = found
+  const [target, peers] = [formatImageBeside(image, present), formatDownPeers(entry, cluster)]
+  const words =
+    hasCrashedLater || peers !== ''
+      ? `${IF_CAUSE}, return to ${target}${peers}`
+      : `Return to ${target}, which has worked`
   // The key would ask for an image.
   return [
     { ...operationRemedy('other', words, { kind: 'change-image', serviceId, name, image }, cluster), keyAction: null },
@@ -127,7 +126,7 @@ export function applyRollbackVerdict(remedy: Remedy, entry: ClusterService, clus
     case 'if-node':
       return say(`${order}, if a node can run the previous version`)
     case 'if-cause':
-      return say(`If the last update is the cause, roll it back${formatDownPeers(entry, cluster)}`)
+      return say(`${IF_CAUSE}, roll it back${formatDownPeers(entry, cluster)}`)
     case 'if-failing':
       return say('Or roll back if the new version does not work')
     case 'again':

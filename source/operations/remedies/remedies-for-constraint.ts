@@ -10,6 +10,8 @@ import { isEvictedByNode } from '../../swarm/life/outcome.ts'
 import { type Constraint, hasKnownKey, parseConstraints } from '../../swarm/rules/constraints.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
+import { formatNodeConstraint } from '../changes/docker-command.ts'
+import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
 import { mayHaveData } from './other-services.ts'
 import { manualRemedy, newNodeRemedy, operationRemedy, type Proposal, updateRemedy } from './remedy.ts'
 
@@ -111,6 +113,26 @@ export function restoreLabel(entry: ClusterService, tasks: readonly Task[], clus
   const operation = { kind: 'label-node', nodeId: first.node.id, name: first.name, ...change } as const
   // The key acts on the selected node, and here a slot is selected.
   return { ...operationRemedy('bring-back', words, operation, cluster), keyAction: null }
+}
+
+/**
+ * Replaces the hostname in a constraint if the node on which the last task has met it has another name now. `null` otherwise,
+ * also after a change of the constraints.
+ */
+export function followRenamedNode({ service, slots }: ClusterService, cluster: Cluster): Proposal | null {
+  const tie = readConstraints(service).find(
+    ({ key, operator }) => operator === '==' && key.toLowerCase() === 'node.hostname',
+  )
+  if (tie === undefined || cluster.nodes.some(({ node }) => nodeMeetsConstraints(node, [tie]))) return null
+  const [last] = slots
+    .flatMap(({ tasks }) => tasks.filter(hasRun))
+    .toSorted((one, other) => other.createdAt - one.createdAt)
+  const renamed =
+    last?.template.placement === service.template.placement ? cluster.nodeById.get(last.nodeId) : undefined
+  if (renamed === undefined) return null
+  const flags = ['--constraint-rm', tie.text, '--constraint-add', formatNodeConstraint(renamed.node.id, cluster)]
+  const words = `Correct the constraint, ${ALSO_AT_SOURCE}: ${tie.value} is now named ${renamed.node.hostname}`
+  return updateRemedy('other', words, service, { flags, tasks: 'moved-to-data' }, cluster)
 }
 
 /** Suggests the nodes that have joined since the task waits: `docker node rm` deletes labels and tasks, so no other hint is left. */

@@ -14,6 +14,7 @@ import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatServiceCommand } from '../changes/docker-command.ts'
 import { replaceReferenceRemedy } from './remedies-for-service.ts'
 import {
+  FIX_THE_CAUSE,
   manualRemedy,
   operationRemedy,
   type Proposal,
@@ -29,6 +30,7 @@ export const remediesForFailure = (task: Task, service: Service, cluster: Cluste
   ...listFixes(task, service, cluster),
   ...offerLogs(task, service, cluster),
   ...offerRollback(task, service, cluster),
+  FIX_THE_CAUSE,
 ]
 
 /** For a task that has ended, and that Swarm does not replace. */

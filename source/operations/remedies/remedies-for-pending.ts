@@ -38,7 +38,7 @@ import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { harmsService } from './guard-remedies.ts'
 import { judgeRollback } from './judge-rollback.ts'
-import { constraintRemedy, remediesForConstraint, restoreLabel } from './remedies-for-constraint.ts'
+import { constraintRemedy, followRenamedNode, remediesForConstraint, restoreLabel } from './remedies-for-constraint.ts'
 import { higherLimitRemedy } from './remedies-for-service.ts'
 import {
   activationRemedy,
@@ -59,11 +59,11 @@ import {
  * pending with the same message. Empty if the reading does not show the reason.
  */
 export function remediesForPendingSlot(
-  { liveTask }: Slot,
+  { liveTask, downReason }: Slot,
   entry: ClusterService,
   cluster: Cluster,
 ): readonly Proposal[] {
-  if (liveTask?.state !== 'pending' || liveTask.error === '') return []
+  if (liveTask?.state !== 'pending' || liveTask.error === '' || downReason?.kind === 'stopping') return []
   return findRemediesOnce(entry, cluster, liveTask.error)
 }
 
@@ -84,7 +84,9 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
   )
   if (isDroppedFromQueue(tasks, entry, cluster)) {
     const force = { kind: 'force-update', serviceId: entry.service.id, name: entry.service.name } as const
-    return [operationRemedy('other', 'Force an update: Swarm then schedules a new task', force, cluster)]
+    return [
+      operationRemedy('other', 'Force an update if it stays pending: Swarm then schedules a new task', force, cluster),
+    ]
   }
   const isBound = tasks.some(({ nodeId }) => nodeId !== '')
   const hasFixedNode = isBound || findAllowedNodes(entry.service, cluster.nodes).length === 1
@@ -93,7 +95,7 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
   const unavailable = preferDataNodes(rejected.filter(isOnlyUnavailable), entry)
   const unfit = (isBound ? rejected : keepFewestObstacles(rejected)).filter(node => !isOnlyUnavailable(node))
   const bringBack = proposeForNodes(unavailable, pending)
-  const restored = restoreLabel(entry, tasks, cluster)
+  const restored = followRenamedNode(entry, cluster) ?? restoreLabel(entry, tasks, cluster)
   if (restored !== null) return [restored, ...bringBack.map(asAlternative)]
   const makeFit = proposeForNodes(unfit, pending)
   const isBringingBackEnough = !isBound && bringBack.length > 0

@@ -12,18 +12,8 @@ import {
   isTiedToNode,
   needsLabel,
 } from '../../swarm/cluster/placement.ts'
-import {
-  canBeMissingNetwork,
-  explainReferenceReplacement,
-  findRemovedReference,
-  RECREATE_SERVICE_ADVICE,
-} from '../../swarm/cluster/removed-references.ts'
-import { findUnplacedReplacements } from '../../swarm/cluster/shortage.ts'
-import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
-import { hasOnlyNewImage, isOnlyForced } from '../../swarm/cluster/task-version.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
-import { judgePauseOutlook } from '../../swarm/cluster/update-condition.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -31,36 +21,23 @@ import { formatServiceCommand } from '../changes/docker-command.ts'
 import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
 import { FOLLOW_HOST_PORT } from '../data/moved-bindings.ts'
 import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
-import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { readLock } from '../maintenance/lock.ts'
-import { judgeRollback } from './judge-rollback.ts'
 import {
   asAlternative,
   describeUpdateOf,
-  isRollback,
   listingRemedy,
   manualRemedy,
   newNodeRemedy,
   operationRemedy,
   optional,
   type Proposal,
-  rollbackRemedy,
   tieRemedy,
   updateRemedy,
-  viewRemedy,
 } from './remedy.ts'
 
-type ServiceFindingKind =
-  | 'update-paused'
-  | 'update-stalled'
-  | 'update-blocked'
-  | 'no-spare-node'
-  | 'all-on-one-node'
-  | 'mixed-digests'
-  | 'moved-tag'
-  | 'single-replica'
+type ServiceFindingKind = 'no-spare-node' | 'all-on-one-node' | 'mixed-digests' | 'moved-tag' | 'single-replica'
 
-/** Proposes the remedies for an update that does not finish, and for the tips about a service's replicas and images. */
+/** Proposes the remedies for the tips about a service's replicas and images. */
 export function remediesForService(
   finding: Extract<Finding, { readonly kind: ServiceFindingKind }>,
   entry: ClusterService,
@@ -69,31 +46,9 @@ export function remediesForService(
   const { service } = entry
   const target = { serviceId: service.id, name: service.name }
   const effectOfUpdate = lazy(() => (findEligibleNodes(service, cluster.nodes).length > 1 ? 'run-elsewhere' : 'other'))
-  const waysAround = lazy(() => listWaysAroundOldTask(entry, cluster))
-  const rollBack = (): readonly Proposal[] =>
-    waysAround().some(isRollback) ? [] : [rollbackRemedy('Roll back to the previous version', service, cluster)]
   const forceUpdate = (effect: AdviceEffect, words: string): Proposal =>
     operationRemedy(effect, words, { kind: 'force-update', ...target }, cluster)
-  const showBlocker = (): Proposal => {
-    const command = formatServiceCommand(['ps', '--no-trunc'], service.id, cluster)
-    return viewRemedy('look', 'why', 'Check what blocks this task', command)
-  }
   switch (finding.kind) {
-    case 'update-paused':
-      return remediesForPausedUpdate(entry, cluster)
-    case 'update-stalled': {
-      if (finding.renewed >= finding.total)
-        return [manualRemedy('look', 'Nothing to do: the next update corrects this state')]
-      if (canBeMissingNetwork(entry)) return [manualRemedy('other', RECREATE_SERVICE_ADVICE), showBlocker()]
-      return [
-        ...waysAround(),
-        ...(finding.cause === '' ? [] : [showBlocker()]),
-        ...(finding.isUnplaced ? [] : [forceUpdate('other', 'Start the update again: replaces all tasks')]),
-        ...rollBack(),
-      ]
-    }
-    case 'update-blocked':
-      return [...waysAround(), showBlocker(), ...rollBack()]
     case 'no-spare-node':
       return remediesForSpareNode(finding.because, entry, cluster).map(optional)
     case 'all-on-one-node':
@@ -119,110 +74,6 @@ export function remediesForService(
   }
 }
 
-/** `fixes`: the remedies for the failure that has paused the update. */
-export function remediesForPausedUpdate(
-  entry: ClusterService,
-  cluster: Cluster,
-  fixes: readonly Proposal[] = [],
-): readonly Proposal[] {
-  const { service } = entry
-  const removed = findRemovedReference(entry)
-  if (removed !== null) {
-    const { next, command } = explainReferenceReplacement(removed, service)
-    return [replaceReferenceRemedy(next, command, service)]
-  }
-  const resume = (words: string): Proposal =>
-    operationRemedy('other', words, { kind: 'resume-update', serviceId: service.id, name: service.name }, cluster)
-  const rollBack = (words: string): Proposal => rollbackRemedy(words, service, cluster)
-  switch (judgePauseOutlook(entry, cluster.snapshot.takenAt)) {
-    case 'done':
-      return [resume('Resume it: this only ends the pause')]
-    case 'working':
-      return [resume('Resume it: its new tasks have run well since'), rollBack('Or roll back')]
-    case 'promising':
-      return [resume('Resume it if the new version works'), rollBack('Or roll back')]
-    default: {
-      const waysAround = listWaysAroundOldTask(entry, cluster)
-      const cure = [...waysAround, ...fixes]
-      const wayBack = cure.some(isRollback) ? [] : [rollBack('Roll back first')]
-      return [...wayBack, ...cure, resume('Or resume it once the cause is fixed')]
-    }
-  }
-}
-
-/**
- * For a start-first update whose old task blocks the new one: by its reservation, its host port or the replica limit per node.
- * A forced update would be blocked too. Empty if the old task is not in the way.
- */
-export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
-  const { service } = entry
-  const [slot] = findUnplacedReplacements(entry)
-  const node = slot && cluster.nodeById.get(findCurrentTask(slot)?.nodeId ?? '')
-  if (slot === undefined || node === undefined) return []
-  const obstacle = findPlacementObstacle(node, service, slot.liveTask, cluster)
-  const freeNode = remediesForBlockingTask(entry, cluster)
-  const bringBack = service.mode.kind === 'global' ? [] : offerAbsentNodes(entry, cluster)
-  switch (obstacle?.kind) {
-    case 'max-replicas':
-      return [
-        ...bringBack,
-        higherLimitRemedy('Raise the limit per node', obstacle.limit + 1, service, cluster),
-        ...freeNode,
-      ]
-    case 'port':
-      return obstacle.heldBy === service.name ? [...bringBack, ...freeNode] : []
-    case 'cpu':
-    case 'memory': {
-      const held = findCurrentTask(slot)?.reservation[obstacle.kind === 'cpu' ? 'nanoCpus' : 'memoryBytes'] ?? 0
-      return obstacle.wanted <= obstacle.free + held ? [...bringBack, ...freeNode] : []
-    }
-    default:
-      return []
-  }
-}
-
-/**
- * Switches a single replica to stop-first. Several slots need a rollback first, or must all stop at once: the waiting task can
- * take the room that another slot frees. The scheduler never tries a task again that has found no node with an outdated spec,
- * so `--force` replaces the waiting ones.
- * Source: moby/swarmkit manager/scheduler/scheduler.go (noSuitableNode)
- */
-function remediesForBlockingTask(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
-  const { service, desired } = entry
-  const { settings } = service
-  const stopFirst = (words: string, parallelism: number, ...flags: readonly string[]): Proposal => {
-    const next = {
-      ...service,
-      settings: { ...settings, updateConfig: { ...settings.updateConfig, order: 'stop-first' as const, parallelism } },
-    }
-    const update = { flags: [...STOP_FIRST, ...flags, '--force'], tasks: 'replaced' } as const
-    return {
-      ...updateRemedy('other', words, service, update, cluster),
-      changes: [{ ...describeUpdateOf(service, 'replaced'), next }],
-    }
-  }
-  if (desired === 1) return [stopFirst('Or stop the old task first', 1)]
-  // A force update is not worth stopping all at once: the waiting task could open a volume that an old task still writes to.
-  if (isOnlyForced(service) && sharesDataOnNode(service))
-    return [manualRemedy('look', 'Let it wait: its old tasks have the same version, and keep running')]
-  if (judgeRollback(entry, cluster) !== 'none')
-    return [rollbackRemedy('Or roll back', service, cluster), deployAgain(service, cluster)]
-  const words = 'If it can be down for a while, stop all old tasks first, and set the parallelism back afterwards'
-  return [stopFirst(words, ALL_AT_ONCE, '--update-parallelism', String(ALL_AT_ONCE))]
-}
-
-/** The step after a rollback. It has no action, because it is wrong before that, and no screen shows it afterwards. */
-function deployAgain(service: Service, cluster: Cluster): Proposal {
-  const risk = `if the new tasks fail, ${service.name} may stay down`
-  if (!hasOnlyNewImage(service))
-    return manualRemedy('other', `Then make the same change with ${STOP_FIRST.join(' ')}; ${risk}`)
-  const command = formatServiceCommand(['update', ...STOP_FIRST, '--image', service.image], service.id, cluster)
-  return manualRemedy('other', `Then deploy it with stop-first; ${risk}`, command)
-}
-
-const STOP_FIRST = ['--update-order', 'stop-first'] as const
-const ALL_AT_ONCE = 0
-
 /** For a service with the log driver `none`. Unlike `json-file`, the driver `local` limits its files by default. */
 export const logDriverRemedy = (service: Service, cluster: Cluster): Proposal =>
   updateRemedy(
@@ -245,7 +96,7 @@ export function higherLimitRemedy(instruction: string, limit: number, service: S
 }
 
 /** Names the nodes that would take a task of the service if they were not down, drained or paused. */
-function offerAbsentNodes({ service, isBelowTarget }: ClusterService, cluster: Cluster): readonly Proposal[] {
+export function offerAbsentNodes({ service, isBelowTarget }: ClusterService, cluster: Cluster): readonly Proposal[] {
   const absent = evaluatePlacement(service, cluster.nodes).unavailableNodes.filter(entry => {
     const back = { ...entry, node: { ...entry.node, state: 'ready', availability: 'active' } } as const
     const mayReturn = findRejoinedNode(entry.node.id, cluster) === null && readLock(entry.node) === null

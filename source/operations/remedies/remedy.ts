@@ -32,6 +32,8 @@ export type Proposal = {
   readonly action?: RemedyAction | undefined
   /** It improves something that works, so it is not worth a danger. */
   readonly isOptional?: true
+  /** It is shown only if no other fix remains. */
+  readonly isLastResort?: true
   /** The nodes of which it brings back one or all, or the node to which it limits a service. */
   readonly nodeIds?: readonly string[]
   /** The constraints that one more node meets afterwards. Other services may have them too. */
@@ -78,6 +80,12 @@ export const manualRemedy = (
   command = '',
   ...changes: readonly Change[]
 ): Proposal => ({ effect, keyAction: null, instruction, command, changes })
+
+/** The next step for a failure without a fix. */
+export const FIX_THE_CAUSE: Proposal = {
+  ...manualRemedy('other', 'Fix the cause, then deploy again if needed'),
+  isLastResort: true,
+}
 
 /** A remedy whose key opens a view. */
 export const viewRemedy = (

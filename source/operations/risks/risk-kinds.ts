@@ -85,6 +85,8 @@ export const RISK_COLOURS = {
   /** A database keeps its old password. */
   'read-once': 'yellow',
   'no-open-node': 'yellow',
+  /** The new tasks have the image of a version that has never been healthy, so a plan knows no time for their start. */
+  'unknown-start': 'yellow',
   'long-outage': 'red',
   outage: 'yellow',
 
@@ -93,6 +95,8 @@ export const RISK_COLOURS = {
   shortage: 'yellow',
   'below-target': 'yellow',
   pending: 'yellow',
+  /** The scheduler may no longer try a pending task. */
+  'dropped-task': 'yellow',
   'not-replaced': 'yellow',
   'stops-tasks': 'yellow',
   'requested-stop': 'plain',
@@ -219,6 +223,7 @@ const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = 
     'local-image',
     'needs-login',
     'stays-short',
+    'unknown-start',
     'long-outage',
     'outage',
     ...MISSING_TASKS,
@@ -231,6 +236,7 @@ const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = 
   'data-deleted': ['image-volume', 'no-volume'],
   'image-volume': ['no-volume'],
   'stays-short': MISSING_TASKS,
+  'unknown-start': ['long-outage', 'outage', 'shortage'],
   'long-outage': ['outage', 'shortage'],
   outage: ['shortage'],
   'resumes-failure': ['resumes-update'],

@@ -67,13 +67,16 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ...findOngoingFailure(effects, context.run),
   ]
   const causes = [unplaced, failing, ...describe(['update-fails'], formatFailedUpdate)].filter(one => one !== undefined)
+  const unknownStart = describe(['unknown-start'], risk =>
+    warning(risk.weight === 'danger' ? 'downtime' : 'update', clauseOf(risk)),
+  )
   const hasOtherCause = causes.some(({ kind, isExisting }) => kind !== 'unplaced' || !isExisting)
   return [
     ...(failing === undefined ? findStartError(effects, context.run) : []),
     ...causes,
     ...describe(['stays-down', 'stays-short'], formatShortage(hasOtherCause ? warning : error)),
     ...describe(['may-stay-down', 'rejected', 'other-system'], warnOf('failing')),
-    ...describe(['long-outage', 'outage'], formatOutage),
+    ...(unknownStart.length > 0 ? unknownStart : describe(['long-outage', 'outage'], formatOutage)),
     ...findRepeatedFailure(effects, context.run),
     ...describe(['loses-rollback'], () => warning('update', "a rollback can't return to the earlier spec afterwards")),
     ...describe(['data-unreadable', 'data-misplaced', 'data-abandoned', 'data-deleted'], formatDataRisk),

@@ -26,7 +26,7 @@ import { assessQuorum } from './quorum.ts'
  * `zoneLabel`: the node label that names the zone; `''` tries `ZONE_LABELS`. `previous`: the cluster of an earlier
  * reading, whose unchanged parts are reused.
  */
-export type ClusterOptions = Pick<Cluster, 'lastNodeNames' | 'listSeenTasks'> & {
+export type ClusterOptions = Pick<Cluster, 'lastNodeNames' | 'deletedTasks' | 'lastTasksByService'> & {
   readonly zoneLabel?: string
   readonly previous?: Cluster | null
 }
@@ -42,7 +42,7 @@ export const buildCluster = (snapshot: Snapshot, options: ClusterOptions = {}): 
 /** Like `buildCluster`, but yields between small steps. */
 export function* buildClusterInSteps(
   snapshot: Snapshot,
-  { zoneLabel = '', previous = null, lastNodeNames, listSeenTasks }: ClusterOptions,
+  { zoneLabel = '', previous = null, ...earlierFacts }: ClusterOptions,
 ): Generator<undefined, Cluster> {
   const before = previous ?? NOTHING_JOINED
   const changes = yield* findChanges(before, snapshot)
@@ -56,8 +56,7 @@ export function* buildClusterInSteps(
     services,
     quorum,
     nodeById,
-    ...(lastNodeNames !== undefined && { lastNodeNames }),
-    ...(listSeenTasks !== undefined && { listSeenTasks }),
+    ...earlierFacts,
     tasksByNode: changes.byNode.groups,
     tasksByService: changes.byService.groups,
     ...summarizeServices(services),
@@ -178,7 +177,10 @@ function* updateNodes(
   return entries.sort(compareNodes)
 }
 
-/** A service depends on its tasks and on the states of their nodes. A global service depends on all nodes. */
+/**
+ * A service depends on its tasks and on the states of their nodes. A global service depends on all nodes, and so does one that
+ * may wait for the room of its stopping tasks.
+ */
 function* updateServices(
   before: Previous,
   snapshot: Snapshot,
@@ -190,6 +192,9 @@ function* updateServices(
     ...byService.changedKeys,
     ...collectFromTasks(nodes, before.tasksByNode, task => task.serviceId),
     ...(nodes.length === 0 ? [] : snapshot.services.filter(hasSlotPerNode).map(idOf)),
+    ...(nodeLookup.nodes === before.nodes
+      ? []
+      : before.services.filter(mayWaitForRoom).map(({ service }) => service.id)),
     ...listClockDependent(before.services)
       .filter(entry => hasOutdatedKind(entry, snapshot.takenAt))
       .map(({ service }) => service.id),
@@ -202,6 +207,9 @@ function* updateServices(
   }
   return entries.sort(compareServices)
 }
+
+const mayWaitForRoom = ({ stopping, slots }: ClusterService): boolean =>
+  stopping > 0 && slots.some(({ liveTask }) => liveTask?.state === 'pending')
 
 export const compareServices = ({ service: a }: ClusterService, { service: b }: ClusterService): number =>
   compareNaturally(a.name, b.name) || compareTexts(a.id, b.id)

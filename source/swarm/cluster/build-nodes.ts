@@ -75,7 +75,7 @@ function rankServices(lists: readonly (readonly Task[])[], services: readonly Se
  * stopping ones included.
  * Source: moby/swarmkit manager/scheduler/nodeinfo.go.
  */
-function sumReservations(tasks: readonly Task[]): Resources {
+export function sumReservations(tasks: readonly Task[]): Resources {
   let nanoCpus = 0
   let memoryBytes = 0
   for (const { state, reservation } of tasks) {

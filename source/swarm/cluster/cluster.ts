@@ -1,4 +1,5 @@
 import type { Groups } from '../../basics/sorted-lists.ts'
+import type { ObservedTask } from '../life/task-life.ts'
 import type { NodeAvailability, NodeRole } from '../rules/node-spec.ts'
 import type { TaskState } from '../rules/task-states.ts'
 import type { UpdateState } from '../rules/update-states.ts'
@@ -19,8 +20,10 @@ export type Cluster = {
   readonly nodeById: ReadonlyMap<string, ClusterNode>
   /** The names that earlier readings had, by node ID. `formatNodeName` uses them for removed nodes. */
   readonly lastNodeNames?: ReadonlyMap<string, string>
-  /** The tasks of a service that earlier readings had, each as it was last seen. `listKnownTasks` uses them for deleted tasks. */
-  readonly listSeenTasks?: (entry: ClusterService) => readonly Task[]
+  /** The tasks that earlier readings had and Swarm has deleted, by service ID and `Slot.key`. Read them with `listDeletedTasks`. */
+  readonly deletedTasks?: ReadonlyMap<string, { readonly slots: ReadonlyMap<string, readonly ObservedTask[]> }>
+  /** The `tasksByService` of the reading before, if `deletedTasks` lacks those that Swarm has deleted since. */
+  readonly lastTasksByService?: Groups<Task> | undefined
   readonly serviceById: ReadonlyMap<string, ClusterService>
   /** All tasks by `nodeId` and by `serviceId`, including those without a node and those of removed objects. */
   readonly tasksByNode: Groups<Task>

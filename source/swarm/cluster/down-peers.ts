@@ -18,12 +18,27 @@ import { hasVersionToReturnTo, isUpdateSuspect, listPresentCrashes } from './ver
 
 /** The peers that are down while the program of a service crashes. A task that has not started needed none of them. */
 export const listDownPeers = memoizeLast((entry: ClusterService, cluster: Cluster): readonly ClusterService[] => {
-  const { id, networks } = entry.service
-  if (!listPresentCrashes(entry).some(task => task.containerId !== '')) return []
-  const isPeer = ({ service, kind }: ClusterService): boolean =>
-    kind === 'server' && service.id !== id && service.networks.some(network => networks.includes(network))
-  return cluster.services.filter(other => isPeer(other) && isDown(other, cluster))
+  if (!listPresentCrashes(entry).some(hadContainer)) return []
+  return listPeers(entry, cluster).filter(peer => isDown(peer, cluster))
 })
+
+/** Whether a peer may have been down during all these crashes: it is down now, or all its tasks have started since. */
+export function mayPeerHaveBeenDown(entry: ClusterService, crashes: readonly Task[], cluster: Cluster): boolean {
+  const lastAt = crashes.reduce((at, { stateAt }) => Math.max(at, stateAt), 0)
+  const hasReturned = ({ running, slots }: ClusterService): boolean =>
+    running > 0 && slots.every(({ runningTasks }) => runningTasks.every(({ stateAt }) => stateAt > lastAt))
+  return (
+    crashes.every(hadContainer) && listPeers(entry, cluster).some(peer => hasReturned(peer) || isDown(peer, cluster))
+  )
+}
+
+const hadContainer = ({ containerId }: Task): boolean => containerId !== ''
+
+const listPeers = ({ service: { id, networks } }: ClusterService, { services }: Cluster): readonly ClusterService[] =>
+  services.filter(
+    ({ service, kind }) =>
+      kind === 'server' && service.id !== id && service.networks.some(network => networks.includes(network)),
+  )
 
 /** A crash loop counts, also between two crashes. So does a recent scale to 0. */
 function isDown(entry: ClusterService, cluster: Cluster): boolean {

@@ -8,6 +8,7 @@ import type { Task } from '../snapshot/task.ts'
 import type { ClusterService, DownReason, NodeIndex, Slot, SlotOwner, StartupState } from './cluster.ts'
 import { findFailureSeries, selectLatestCause } from './failure-series.ts'
 import { findActivity } from './find-activity.ts'
+import { fitsWithout } from './scheduler-view.ts'
 import { describeTaskEnd, formatFailureReason, shortenPullError, type TaskEnd } from './task-end.ts'
 
 /**
@@ -22,8 +23,10 @@ export function findDownReason(
   nodes: NodeIndex,
 ): DownReason {
   const isPlaced = liveTask.nodeId !== '' && !isUnassigned(liveTask.state)
-  if (!isPlaced && liveTask.error !== '' && !waitsForNewNode(liveTask, nodes))
-    return { kind: 'pending', error: liveTask.error, nodeId: liveTask.nodeId, since: liveTask.stateAt }
+  if (!isPlaced && liveTask.error !== '' && !waitsForNewNode(liveTask, nodes)) {
+    const { error, nodeId, stateAt: since } = liveTask
+    return findAwaitedRoom(liveTask, tasks[1], owner.service, nodes) ?? { kind: 'pending', error, nodeId, since }
+  }
   return (
     findAbsence(liveTask, nodes) ??
     findFailingReason(tasks, owner) ??
@@ -63,6 +66,29 @@ function findAbsence(task: Task, nodes: NodeIndex): DownReason | null {
 /** Swarm creates the new task when it begins to stop its predecessor. */
 const findAwaitedStop = ({ desired, createdAt }: Task, stopping: Task | undefined): DownReason | null =>
   desired === 'ready' && stopping !== undefined ? { kind: 'stopping', nodeId: stopping.nodeId, since: createdAt } : null
+
+/**
+ * In a stop-first update, the scheduler rejects a new task while an old one still holds its host port or its reservation.
+ * That may be the old task of another slot, if the new task of that slot has taken the room of `predecessor`.
+ */
+function findAwaitedRoom(
+  task: Task,
+  predecessor: Task | undefined,
+  service: Service,
+  nodes: NodeIndex,
+): DownReason | null {
+  const isStopping = (one: Task): boolean => one.serviceId === service.id && findActivity(one, nodes) === 'stopping'
+  if (predecessor === undefined) return null
+  const hasJustStopped = predecessor.state === 'shutdown' && predecessor.stateAt >= task.createdAt
+  if (!isStopping(predecessor) && !hasJustStopped) return null
+  const others = task.nodeId === '' ? [...nodes.nodeById.values()].filter(({ stopping }) => stopping > 0) : []
+  const own = isStopping(predecessor) ? nodes.nodeById.get(predecessor.nodeId) : undefined
+  const found = [...(own ? [own] : []), ...others].find(entry => {
+    const ending = entry.tasks.filter(isStopping)
+    return (entry === own || ending.length > 0) && fitsWithout(ending, task, service, entry)
+  })
+  return found === undefined ? null : { kind: 'stopping', nodeId: found.node.id, since: task.createdAt }
+}
 
 /**
  * Finds the reason why a slot is not running at the time `now`. After failures, this is the startup state of the new

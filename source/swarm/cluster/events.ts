@@ -299,9 +299,15 @@ function compareTask(
   const isRejectedByScheduler = isUnassigned(current.state) && error !== '' && isLive(current.desired)
   const wasRejectedByScheduler = previous !== undefined && previous.error !== ''
   if (!isRejectedByScheduler || wasRejectedByScheduler || waitsForNewNode(current, after)) return []
+  if (waitsForOldTask(current, after.serviceById.get(current.serviceId))) return []
   const cause = findPendingCause(current, after)
   return [{ at, kind: 'task-pending', task: formatTaskName(current, names), error, ...(cause !== null && { cause }) }]
 }
+
+const waitsForOldTask = ({ id }: Task, entry: ClusterService | undefined): boolean =>
+  entry !== undefined &&
+  entry.stopping > 0 &&
+  entry.slots.some(({ liveTask, downReason }) => liveTask?.id === id && downReason?.kind === 'stopping')
 
 /** Creates one event for all tasks of a service. A removed service is only in the earlier reading. */
 function groupTaskEvents(

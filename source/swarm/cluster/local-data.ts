@@ -15,6 +15,7 @@ import { formatNodeName, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from './cluster.ts'
 import { findAllowedNodes } from './placement.ts'
 import { findHome, findHomeToKeep, isGap, listStays, type Stay, sumWorkMs, wasStopped } from './slot-home.ts'
+import { listKnownTasks } from './task-version.ts'
 import { isPersistent, listOpenedVolumes } from './task-volumes.ts'
 
 /** A slot that runs on one node, and has data on another. */
@@ -84,8 +85,15 @@ export function isSameMachine(oneId: string, otherId: string, { nodeById }: Pick
   return one.hostname === other.hostname && one.address === other.address
 }
 
-export const listStaysOfSlot = (slot: Slot, entry: ClusterService, cluster: Cluster): readonly Stay[] =>
-  listStays(slot, entry, findPersistentMounts(entry), cluster)
+/** Deleted tasks count only if they close all gaps, and show that the slot has never worked on another node. */
+export function listStaysOfSlot(slot: Slot, entry: ClusterService, cluster: Cluster): readonly Stay[] {
+  const mounts = findPersistentMounts(entry)
+  const listed = listStays(slot, entry, mounts, cluster)
+  if (!listed.some(isGap)) return listed
+  const tasks = listKnownTasks(entry, cluster).filter(task => task.slot === slot.number)
+  const known = listStays({ ...slot, tasks }, entry, mounts, cluster)
+  return known.length === 1 && !known.some(isGap) ? known : listed
+}
 
 /** The last move from another node to `nodeId`. `null` if there is none, or if the slot has not yet worked there since. */
 function findLastMove(

@@ -133,15 +133,11 @@ export const mayBeDropped = (task: Task, { hasPreviousSpec, updatedAt, update }:
   hasPreviousSpec &&
   (update?.startedAt ?? updatedAt) > task.createdAt
 
-/** A node that has had room for a dropped task for a while; `null` if there is none, or if the task is not dropped. */
+/** A node that has room for a task that may be dropped; otherwise `null`. A node's `updatedAt` says nothing: networks renew it. */
 export function findUnusedNode(task: Task, service: Service, cluster: Cluster): ClusterNode | null {
   if (!mayBeDropped(task, service)) return null
   const { findObstacle } = preparePipeline(readTaskNeeds(service, task, cluster), viewCluster(cluster))
-  const settledAt = cluster.snapshot.takenAt - SCHEDULED_WITHIN_MS
-  const isSettled = ({ node, tasks }: ClusterNode): boolean =>
-    node.updatedAt <= settledAt &&
-    !tasks.some(({ stateAt, reservation }) => stateAt > settledAt && reservation.memoryBytes + reservation.nanoCpus > 0)
-  return cluster.nodes.find(node => findObstacle(node) === null && isSettled(node)) ?? null
+  return cluster.nodes.find(node => findObstacle(node) === null) ?? null
 }
 
 /**

@@ -2,18 +2,27 @@ import { lazy, memoize } from '../../basics/memoize.ts'
 import type { VolumeUser } from '../rules/cluster-volumes.ts'
 import type { PlacementNode } from '../rules/constraints.ts'
 import { listNeededPlugins } from '../rules/plugins.ts'
-import { nameHostPort, type SchedulerView, type TaskClaims, type TaskNeeds } from '../rules/scheduler-filters.ts'
+import {
+  nameHostPort,
+  preparePipeline,
+  type SchedulerView,
+  type TaskClaims,
+  type TaskNeeds,
+} from '../rules/scheduler-filters.ts'
 import { holdsResources, isLive } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
-import type { Cluster, ClusterNode, JoinedParts } from './cluster.ts'
+import { sumReservations } from './build-nodes.ts'
+import type { Cluster, ClusterNode } from './cluster.ts'
+
+type ServiceIndex = Pick<Cluster, 'serviceById'>
 
 /**
  * The needs of a task, or of a new task of the service. Only tasks name the drivers of their networks, so a new task is
  * presumed to need those of a live one.
  */
-export function readTaskNeeds(service: Service, task: Task | null, { serviceById }: JoinedParts): TaskNeeds {
+export function readTaskNeeds(service: Service, task: Task | null, { serviceById }: ServiceIndex): TaskNeeds {
   const { id, constraints, mounts, settings } = service
   const { nanoCpus, memoryBytes } = task?.reservation ?? service.reservation
   const example = task ?? serviceById.get(id)?.slots[0]?.liveTask
@@ -46,7 +55,7 @@ export const viewCluster = memoize((cluster: Cluster): SchedulerView<ClusterNode
 })
 
 /** Like `viewCluster`, without the cluster volumes. */
-export const viewNodes = ({ serviceById }: JoinedParts): SchedulerView<ClusterNode> => ({
+export const viewNodes = ({ serviceById }: ServiceIndex): SchedulerView<ClusterNode> => ({
   stateOf: ({ node }) => node.state,
   availabilityOf: ({ node }) => node.availability,
   freeNanoCpusOf: ({ node, reserved }) => node.capacity.nanoCpus - reserved.nanoCpus,
@@ -66,6 +75,15 @@ export const viewNodes = ({ serviceById }: JoinedParts): SchedulerView<ClusterNo
   listVolumes: () => null,
   listVolumeUsers: () => [],
 })
+
+/** Whether a task fits on a node without the tasks in `ending`. It needs no other service, so slots can be built with it. */
+export function fitsWithout(ending: readonly Task[], task: Task, service: Service, entry: ClusterNode): boolean {
+  const tasks = entry.tasks.filter(one => !ending.includes(one))
+  const { findObstacle } = preparePipeline(readTaskNeeds(service, task, NO_SERVICES), viewNodes(NO_SERVICES))
+  return findObstacle({ ...entry, tasks, reserved: sumReservations(tasks) }) === null
+}
+
+const NO_SERVICES: ServiceIndex = { serviceById: new Map() }
 
 const groupActiveTasks = memoize(({ tasks }: ClusterNode) =>
   Map.groupBy(
@@ -89,12 +107,13 @@ export const listHostPorts = memoize(({ ports }: Pick<Service, 'ports'>): readon
   ports.flatMap(({ mode, published, protocol }) => nameHostPort(mode, published, protocol) ?? []),
 )
 
-function readClaims({ serviceId, genericReservations }: Task, serviceById: Cluster['serviceById']): TaskClaims {
-  const service = serviceById.get(serviceId)?.service
+/** A task reports its ports once it runs. After an update, they may differ from those of its service. */
+function readClaims(task: Task, serviceById: Cluster['serviceById']): TaskClaims {
+  const service = serviceById.get(task.serviceId)?.service
   return {
-    service: service?.name ?? serviceId,
-    hostPorts: service === undefined ? [] : listHostPorts(service),
-    genericResources: genericReservations,
+    service: service?.name ?? task.serviceId,
+    hostPorts: listHostPorts(task.ports.length > 0 ? task : (service ?? task)),
+    genericResources: task.genericReservations,
   }
 }
 

@@ -15,7 +15,7 @@ export const LOOP_CRASHES = 3
 /** Only crashes within this time make a loop. */
 export const LOOP_WINDOW_MS = 15 * MINUTE_MS
 
-/** A step or a drain needs fewer crashes, because it counts only those of its own tasks. */
+/** A step, a drain or a version needs fewer crashes, because it counts only those of its own tasks. */
 export const NEW_LOOP_CRASHES = 2
 
 /** A plan needs fewer crashes too, because a simulated failure repeats. */

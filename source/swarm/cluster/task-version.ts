@@ -1,6 +1,7 @@
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
+import { dateDeletedTasks } from '../life/date-tasks.ts'
 import { isMissingImage } from '../life/outcome.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import { diffSpecs, type SettingChange, whyNothingDiffers } from '../snapshot/diff-specs.ts'
@@ -51,8 +52,16 @@ export function createWantedFilter({
 
 /** The tasks that Swarm has deleted since an earlier reading. Each keeps the state in which it was last seen. */
 export const listDeletedTasks = memoizeLast((entry: ClusterService, cluster: Cluster): readonly Task[] => {
-  const listedIds = new Set(cluster.tasksByService.get(entry.service.id)?.map(({ id }) => id))
-  return cluster.listSeenTasks?.(entry).filter(({ id }) => !listedIds.has(id)) ?? []
+  const { service, slots } = entry
+  const listedIds = new Set(cluster.tasksByService.get(service.id)?.map(({ id }) => id))
+  const latest = cluster.lastTasksByService?.get(service.id) ?? []
+  const older = [...(cluster.deletedTasks?.get(service.id)?.slots ?? [])].flatMap(([key, deleted]) => {
+    const listed = slots
+      .find(slot => slot.key === key)
+      ?.tasks.map(task => ({ task, removedAt: null, nodeLostAt: null }))
+    return dateDeletedTasks([...(listed ?? []), ...deleted], service).map(({ task }) => task)
+  })
+  return [...latest, ...older].filter(({ id }) => !listedIds.has(id))
 })
 
 /** The listed tasks, and the deleted ones that were seen to end. */
@@ -61,7 +70,7 @@ export const listKnownTasks = (entry: ClusterService, cluster: Cluster): readonl
   ...listDeletedTasks(entry, cluster).filter(({ state }) => isTerminal(state)),
 ]
 
-/** The tasks of the previous spec. */
+/** The tasks of the previous spec, also from before a force update of it. */
 export function listPreviousTasks(entry: ClusterService, cluster: Cluster): readonly Task[] {
   const isWanted = createWantedFilter(entry)
   const previous = readPreviousVersion(entry.service)
@@ -71,7 +80,8 @@ export function listPreviousTasks(entry: ClusterService, cluster: Cluster): read
     template.placement === placement && placement !== entry.service.template.placement
   const others = listKnownTasks(entry, cluster).filter(task => !isWanted(task) || hasOldPlacement(task))
   const version = findWantedVersion(previous, others)
-  return others.filter(({ template }) => template.version === version)
+  const { unforcedVersion } = (others.find(({ template }) => template.version === version) ?? previous).template
+  return others.filter(({ template }) => template.unforcedVersion === unforcedVersion)
 }
 
 /**

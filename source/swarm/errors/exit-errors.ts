@@ -6,6 +6,7 @@ import { formatShellCommand } from '../../basics/shell-command.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { findOverbooking, formatOverbookingCauses, type Overbooking } from '../cluster/overbooking.ts'
 import { findAllowedNodes, findHeadroom } from '../cluster/placement.ts'
+import { UNHEALTHY_ERROR } from '../life/outcome.ts'
 import type { Service } from '../snapshot/service.ts'
 import { type HealthCheck, shortestHealthCheckMs } from '../snapshot/service-settings.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -21,7 +22,6 @@ import {
 } from './known-error.ts'
 import { LOCKED_OUT } from './locked-out.ts'
 
-export const UNHEALTHY_ERROR = /dockerexec: unhealthy container/
 const KILLED_ERROR = /^task: non-zero exit \(137\)/
 
 /**

@@ -25,11 +25,13 @@ export function dateSlot(tasks: readonly Task[], surroundings: Surroundings): re
   return dated.size === 0 ? tasks : tasks.map(task => dated.get(task) ?? task)
 }
 
-/** Like `dateSlot`, for the deleted ones among the tasks of a slot. Their times are final once their neighbours have ended. */
+/** Like `dateSlot`, for the deleted ones among the tasks of a slot. Their times are final once their neighbours have ended. Oldest first. */
 export function dateDeletedTasks(
-  oldestFirst: readonly ObservedTask[],
-  surroundings: Surroundings,
+  tasks: readonly ObservedTask[],
+  service: Surroundings['service'],
 ): readonly ObservedTask[] {
+  const surroundings = { service, tasksOfService: [], tasksByNode: new Map() }
+  const oldestFirst = tasks.toSorted((one, other) => one.task.createdAt - other.task.createdAt)
   const slot = oldestFirst.map(({ task }) => task)
   return oldestFirst.map((observed, index) => {
     const known = observed.removedAt === null ? observed : FINAL_DATES.get(observed)

@@ -31,6 +31,8 @@ export const isEvictedByNode = ({ state, error }: Pick<Task, 'state' | 'error'>)
 /** Whether the pull has failed, for any reason. Before 29.7, engines report all of them as `No such image`. */
 export const isMissingImage = (error: string): boolean => /^No such image|^failed to resolve reference/.test(error)
 
+export const UNHEALTHY_ERROR = /dockerexec: unhealthy container/
+
 export const isStartError = (error: string): boolean => /^starting container failed|^failed to create task/i.test(error)
 
 /** Whether an engine that started again found the container of the task gone. It removes them in an orderly stop. */

@@ -14,6 +14,8 @@ export type TaskTemplate = {
    * It is a hash of secret values too: never show or store it.
    */
   readonly version: string
+  /** Like `version`, but a force update does not change it. */
+  readonly unforcedVersion: string
   /** Equal for equal placements. */
   readonly placement: string
   /** Equal for equal mounts. Like `version`, it may be a hash of secret values. */
@@ -62,6 +64,7 @@ function createTemplate(spec: ApiTaskSpec): TaskTemplate {
   const condition = asText(asObject(spec.RestartPolicy).Condition) || 'any'
   return {
     version: hashSettings(rest),
+    unforcedVersion: hashSettings({ ...rest, ForceUpdate: 0 }),
     placement: hashSettings(Placement),
     mounts: hashSettings(Mounts),
     isAlwaysRestarted: condition === 'any',

@@ -99,8 +99,9 @@ describe('a rollback', () => {
 
   test('is advised if the old version has crashed alike, and only a deleted task shows its recovery', () => {
     const oldCrash = task('failed', 2 * DAY_MS, 2 * DAY_MS - 2_000, { ...EXIT_1, image: 'app:0' })
-    const context = { ...FOR_APP, seen: () => updated('paused', [worked]).snapshot.tasks }
-    assert.deepEqual(apply(updated('paused', [crash, oldCrash]), [other, goBack], context), ['Roll back', 'Other'])
+    const lastTasksByService = updated('paused', [worked]).tasksByService
+    const cluster = { ...updated('paused', [crash, oldCrash]), lastTasksByService }
+    assert.deepEqual(apply(cluster, [other, goBack], FOR_APP), ['Roll back', 'Other'])
   })
 })
 

@@ -85,6 +85,7 @@ test('logs are suggested only for tasks that have started', () => {
   const why = 'why: docker service ps --no-trunc web'
   assert.deepEqual(listRemedies('crash-loop', failures({ state: 'failed', exitCode: 1 })), [
     'logs: docker service logs --tail 50 web',
+    'Fix the cause, then deploy again if needed: ',
     why,
   ])
   assert.deepEqual(listRemedies('crash-loop', failures({ state: 'rejected' })), [

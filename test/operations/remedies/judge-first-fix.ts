@@ -21,12 +21,12 @@ const isRunning = (swarm, service) =>
   listRuns(swarm, service).some(({ to, isBadVersion }) => to === null && !isBadVersion)
 
 /** A client without its server runs for a moment, again and again. */
-const isSteady = (swarm, service) =>
+export const isSteady = (swarm, service) =>
   listRuns(swarm, service).some(
     ({ from, to, isBadVersion }) => to === null && !isBadVersion && swarm.simulator.world.now - from > MINUTE_MS,
   )
 
-function continueCopy(swarm, change) {
+export function continueCopy(swarm, change) {
   const copy = swarm.copy()
   change(copy)
   copy.pass(5 * MINUTE_MS)

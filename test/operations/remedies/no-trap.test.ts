@@ -2,6 +2,7 @@
  * Follows each fix of the doctor on a copy of the swarm. A copy without the fix is the control. The judges read only the
  * simulator's world.
  */
+
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
@@ -30,7 +31,8 @@ import {
   readSlot,
 } from './judge-advice.ts'
 import { judgeOutage, judgeRedNotes, judgeRollbackResult } from './judge-first-fix.ts'
-import { playStory, story, storyOfDeploy, storyOfMove } from './play-past.ts'
+import { judgeNextSteps, judgeWayBack } from './judge-way-on.ts'
+import { listViews, playStory, story, storyOfDeploy, storyOfMove } from './play-past.ts'
 
 const SEEDS = [SEED, SEED + 1, SEED + 2]
 
@@ -179,15 +181,11 @@ function judgeConfirmations(swarm, cluster) {
 const drainLabelledNode = swarm => swarm.hasNode('node2') && swarm.changeNode('node2', { Availability: 'drain' })
 
 /** The fixes of `status`, and those of a dashboard that has watched the last deploy. */
-function listOffers({ log }, cluster) {
-  const listed = new Set(cluster.snapshot.tasks.map(({ id }) => id))
-  const seen = ({ service }) =>
-    [...log.seen.values()].filter(task => task.serviceId === service.id && !listed.has(task.id))
+function listOffers(swarm, cluster) {
+  const views = listViews(swarm, cluster)
   return diagnoseWithMaintenance(cluster, EMPTY_CONTEXT).flatMap(finding =>
     finding.subjects.flatMap(subject => {
-      const lists = [undefined, ...(log.seen.size > 0 ? [seen] : [])].map(one =>
-        findRemedies(finding, subject, cluster, one),
-      )
+      const lists = views.map(view => findRemedies(finding, subject, view))
       return [...new Map(lists.map(list => [list.map(formatRemedy).join(), list])).values()].flatMap(list =>
         list.map((remedy, index) => ({
           finding,
@@ -280,14 +278,19 @@ test('on swarms with a random past, advice names the true place of the data, and
   })
 })
 
-test('after a deploy, no step harms without saying so, and a rollback without a condition leads to a version that runs', async t => {
-  const judge = (...input) => [judgeRemedies, judgeFirstFixes, judgeRollbacks].flatMap(judgeOne => judgeOne(...input))
-  judgeStories(t, await fc.sample(storyOfDeploy, seeded(60)), judge, {
+test('after a deploy or a second change, a failing slot has a next step, no step harms without saying so, and a good rollback is kept', async t => {
+  const judge = (...input) =>
+    [judgeRemedies, judgeFirstFixes, judgeRollbacks, judgeNextSteps, judgeWayBack].flatMap(judgeOne =>
+      judgeOne(...input),
+    )
+  judgeStories(t, await fc.sample(storyOfDeploy, seeded(100)), judge, {
     'rollback without if': 10,
     'rollback with if': 10,
     'Return to': 4,
-    'First find out why': 2,
+    'First find out why': 1,
     'Resume it if': 2,
+    'failing slot': 60,
+    'good rollback': 20,
   })
 })
 

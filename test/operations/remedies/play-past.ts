@@ -160,7 +160,7 @@ const PAST = {
   'full history': deployOften,
   'scale to 0': between(
     (swarm, { service }) => scale(swarm, service, 0),
-    (swarm, { service }) => scale(swarm, service, SERVICES[service].replicas ?? 1),
+    (swarm, { service }) => scale(swarm, service, SERVICES[service]?.replicas ?? 1),
   ),
   'stop and start': between(
     (swarm, { service }) => swarm.stopStack(service),
@@ -261,8 +261,8 @@ const SECOND_TRIES = {
 
 /** Lets time pass under the eyes of a dashboard, which keeps the tasks that Swarm deletes. */
 function watch(swarm, ms) {
-  for (let passed = 0; passed < ms; passed += 15_000) {
-    swarm.pass(15_000)
+  for (let passed = 0; passed < ms; passed += 5_000) {
+    swarm.pass(5_000)
     for (const task of readCluster(swarm).snapshot.tasks) swarm.log.seen.set(task.id, task)
   }
 }
@@ -307,6 +307,48 @@ const DEPLOYS = {
     },
   },
 }
+
+/** Deploys a crashing image, and makes another change while its tasks fail. */
+const afterBadDeploy = change => ({
+  services: TARGETS,
+  play: (swarm, event) => {
+    deploy('crash:1')(swarm, event)
+    watch(swarm, event.crashMs + MINUTE_MS / 2)
+    change(swarm, event)
+  },
+})
+
+/** Like `DEPLOYS`: a second change during a failure. */
+const SECOND_CHANGES = {
+  'the same deploy again': afterBadDeploy(deploy('crash:1')),
+  'a force update': afterBadDeploy(force),
+  'a scale': afterBadDeploy((swarm, { service }) => scale(swarm, service, (SERVICES[service].replicas ?? 1) + 1)),
+  'a bad deploy after crashes': {
+    services: TARGETS,
+    play: (swarm, event) => {
+      for (let round = 0; round < 4; round++) {
+        if (round === 2 && event.durationMs > HOUR_MS) force(swarm, event)
+        else crash(swarm, event)
+        watch(swarm, 10_000)
+      }
+      deploy('crash:1')(swarm, event)
+    },
+  },
+  'a bad deploy while a peer is down': {
+    services: ['client'],
+    play: (swarm, event) => {
+      swarm.switchOff('node3')
+      // Some dashboards start only during the outage.
+      if (event.durationMs > HOUR_MS) swarm.pass(2 * MINUTE_MS)
+      watch(swarm, MINUTE_MS)
+      deploy('crash:1')(swarm, event)
+      watch(swarm, 15_000)
+      if (event.crashMs > 1_000) swarm.simulator.inject({ kind: 'machine', machine: 'node3', action: 'start' })
+    },
+  },
+}
+
+const LAST_CHANGES = { ...DEPLOYS, ...SECOND_CHANGES }
 
 /** The rule about data counts in minutes, hours and days. These durations lie between its limits. */
 const duration = fc.constantFrom(40_000, 5 * MINUTE_MS, 20 * MINUTE_MS, 3 * HOUR_MS, 14 * HOUR_MS, 30 * HOUR_MS)
@@ -354,11 +396,11 @@ export const storyOfMove = fc
     retry: null,
   }))
 
-/** A story that ends with a deploy, and the time after it. */
+/** A story that ends with a deploy or a second change, and the time after it. */
 export const storyOfDeploy = fc
   .record({
     base: story,
-    kind: fc.constantFrom(...Object.keys(DEPLOYS)),
+    kind: fc.constantFrom(...Object.keys(LAST_CHANGES)),
     nodes: fc.constantFrom([1, 2], [1, 3], [3, 0], [3, 2]),
     crashMs: fc.constantFrom(1_000, 1_000, 3_000, 8_000, 25_000, 70_000),
     durationMs: duration,
@@ -372,7 +414,7 @@ export const storyOfDeploy = fc
     past: base.past.slice(0, 1),
     trouble: [],
     retry: null,
-    lastDeploy: { kind, name: DEPLOYS[kind].services[index % DEPLOYS[kind].services.length], ...times },
+    lastDeploy: { kind, name: LAST_CHANGES[kind].services[index % LAST_CHANGES[kind].services.length], ...times },
   }))
 
 export function playStory({
@@ -425,13 +467,19 @@ export function playStory({
   }
   if (lastDeploy) {
     swarm.log.hasClient = lastDeploy.name === 'client'
-    DEPLOYS[lastDeploy.kind].play(
+    LAST_CHANGES[lastDeploy.kind].play(
       swarm,
       resolve({ ...lastDeploy, service: services.indexOf(lastDeploy.name), node: null }),
     )
     watch(swarm, lastDeploy.watchMs)
   }
   return swarm
+}
+
+/** The cluster as `status` reads it, and as a dashboard has it that has watched the last deploy. */
+export function listViews({ log }, cluster) {
+  const lastTasksByService = Map.groupBy(log.seen.values(), ({ serviceId }) => serviceId)
+  return log.seen.size === 0 ? [cluster] : [cluster, { ...cluster, lastTasksByService }]
 }
 
 /** Whether the tasks of a template end by themselves, or never start. */

@@ -11,7 +11,6 @@ import { chooseNextHost, isDiscoveredHost, listUsableHosts, nameHost } from '../
 import { isResuming } from '../../state/last-known.ts'
 import { addLeaderlessSign, isEngineHanging, judgeLeaderlessPhase, MAX_ELECTION_MS } from '../../state/lost-quorum.ts'
 import type { Polling, ReadingInFlight } from '../../state/polling.ts'
-import { createSeenTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { wantsEarlyReading, withoutEarlyReading } from './early-reading.ts'
 import { chooseScope, isFullReadingAwaited } from './reading-scope.ts'
@@ -292,7 +291,8 @@ function startReading(state: State, { followsPing = false, earlierSilenceMs = 0 
 /** How the next reading is turned into a cluster. */
 export const clusterOptionsOf = ({ ui: { preferences }, swarm: { reading, taskHistory } }: State): ClusterOptions => ({
   lastNodeNames: taskHistory.nodeNames,
-  listSeenTasks: createSeenTasks(taskHistory, reading?.cluster.tasksByService),
+  deletedTasks: taskHistory.services,
+  lastTasksByService: reading?.cluster.tasksByService,
   zoneLabel: preferences.zoneLabel,
   previous: reading?.cluster ?? null,
 })

@@ -16,7 +16,6 @@ import { NO_NODE_REQUESTS } from '../../state/node-requests.ts'
 import type { PastMoment, PastOutline, Reading, Resource, SeekTarget } from '../../state/observations.ts'
 import { NO_OPERATIONS } from '../../state/operations.ts'
 import type { View } from '../../state/screen.ts'
-import { createSeenTasks } from '../../state/slot-tasks.ts'
 import type { PastState, PendingSeek, SeekRequest, State, SwarmState } from '../../state/state.ts'
 import { recallTask, type TaskHistory } from '../../state/task-history.ts'
 import { returnToNow } from './present.ts'
@@ -268,7 +267,7 @@ function buildMomentCluster(api: ApiReading, history: TaskHistory, state: State)
   const cache = clusterCacheOf(api, zoneLabel)
   cache.cluster ??= buildCluster(
     readSnapshot({ ...api, sharedPaths, restartedTaskIds }, previous?.snapshot, task => recallTask(history, task)),
-    { zoneLabel, previous, lastNodeNames: history.nodeNames, listSeenTasks: createSeenTasks(history) },
+    { zoneLabel, previous, lastNodeNames: history.nodeNames, deletedTasks: history.services },
   )
   return cache.cluster
 }

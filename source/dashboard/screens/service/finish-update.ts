@@ -1,34 +1,12 @@
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
-import { listFixes, remediesForStuckTask } from '../../../operations/remedies/remedies-for-failure.ts'
-import {
-  listWaysAroundOldTask,
-  remediesForPausedUpdate,
-  replaceReferenceRemedy,
-} from '../../../operations/remedies/remedies-for-service.ts'
-import {
-  findRemedyAction,
-  isRollback,
-  listWarnings,
-  manualRemedy,
-  operationRemedy,
-  type Proposal,
-  type Remedy,
-  rollbackRemedy,
-} from '../../../operations/remedies/remedy.ts'
+import { remediesForStoppedUpdate } from '../../../operations/remedies/remedies-for-update.ts'
+import { findRemedyAction, listWarnings, type Remedy } from '../../../operations/remedies/remedy.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { findTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
-import {
-  canBeMissingNetwork,
-  explainReferenceReplacement,
-  findRemovedReference,
-  RECREATE_SERVICE_ADVICE,
-} from '../../../swarm/cluster/removed-references.ts'
+import { canBeMissingNetwork, findRemovedReference } from '../../../swarm/cluster/removed-references.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { judgePauseOutlook } from '../../../swarm/cluster/update-condition.ts'
-import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate, isShortAfterUpdate } from '../../../swarm/cluster/updates.ts'
 import { isPausedState, isUnfinishedUpdateState } from '../../../swarm/rules/update-states.ts'
-import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
 import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
 import { drawRiskRow } from '../../components/level.ts'
@@ -68,8 +46,7 @@ const OPERATION_NAMES: Readonly<Record<WayToFinish, string>> = {
 
 /** How to finish an update that Swarm does not finish: the key and the command for each way. */
 export function finishFacts(entry: ClusterService, cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] {
-  const fixes = listUpdateFixes(entry, cluster)
-  const remedies = guardRemedies(listFinishSteps(entry, cluster, fixes), cluster, { service: entry })
+  const remedies = guardRemedies(remediesForStoppedUpdate(entry, cluster), cluster, { service: entry })
   const withKey = (remedy: Remedy): Remedy => {
     const key =
       remedy.keyAction !== null && remedy.keyAction in OPERATION_NAMES ? findKeyName(keys, remedy.keyAction) : ''
@@ -97,40 +74,6 @@ function listRemedyLines(remedy: Remedy): readonly FactLine[] {
 
 /** A longer instruction would push its command out of sight. */
 const MAX_INLINE_LENGTH = 30
-
-/** The remedies for the error that has paused the update, or holds its new task. `listFinishSteps` adds the rollback. */
-function listUpdateFixes(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
-  const failed = findPausingFailure(entry)
-  if (failed !== null) return listFixes(failed, entry.service, cluster)
-  const [stuck] = entry.slots.flatMap(slot => findTaskStuckOnError(slot) ?? [])
-  const remedies = stuck
-    ? remediesForStuckTask(stuck, entry.service, formatNodeName(stuck.nodeId, cluster), cluster)
-    : []
-  return remedies.filter(remedy => !isRollback(remedy))
-}
-
-/** `fixes`: the remedies for the failure that stopped the update, if they are known. */
-export function listFinishSteps(
-  entry: ClusterService,
-  cluster: Cluster,
-  fixes: readonly Proposal[],
-): readonly Proposal[] {
-  const { id: serviceId, name, update } = entry.service
-  if (isPausedState(update?.state)) return remediesForPausedUpdate(entry, cluster, fixes)
-  const removed = findRemovedReference(entry)
-  if (removed !== null) {
-    const { next, command } = explainReferenceReplacement(removed, entry.service)
-    return [replaceReferenceRemedy(next, command, entry.service)]
-  }
-  if (canBeMissingNetwork(entry)) return [manualRemedy('other', RECREATE_SERVICE_ADVICE)]
-  const waysAround = listWaysAroundOldTask(entry, cluster)
-  if (waysAround.length > 0) return waysAround
-  const rollback = rollbackRemedy('Or roll back', entry.service, cluster)
-  if (!findWaysToFinish(entry, cluster).includes('force-update'))
-    return [...(fixes.length > 0 ? fixes : [manualRemedy('other', 'Fix the cause, then update again')]), rollback]
-  const force = { kind: 'force-update', serviceId, name } as const
-  return [...fixes, operationRemedy('other', 'Start the update again', force, cluster), rollback]
-}
 
 /** Whether the update of the service is paused, stalled or blocked. */
 export function isUpdateStopped(entry: ClusterService, cluster: Cluster): boolean {

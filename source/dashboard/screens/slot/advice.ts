@@ -7,6 +7,7 @@ import {
   remediesForStuckTask,
 } from '../../../operations/remedies/remedies-for-failure.ts'
 import { remediesForPendingSlot } from '../../../operations/remedies/remedies-for-pending.ts'
+import { remediesForStoppedUpdate } from '../../../operations/remedies/remedies-for-update.ts'
 import type { Proposal, Remedy } from '../../../operations/remedies/remedy.ts'
 import { explainSuspectPeer, findSuspectPeer } from '../../../swarm/cluster/down-peers.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
@@ -27,7 +28,7 @@ import { PLAIN, WARNING } from '../../../text/theme/theme.ts'
 import { type Fact, fact, textOfFact } from '../../components/facts/fact.ts'
 import { screenOf } from '../../state/screen.ts'
 import { remedyFacts } from '../problems/advice-facts.ts'
-import { isUpdateStopped, listFinishSteps } from '../service/finish-update.ts'
+import { isUpdateStopped } from '../service/finish-update.ts'
 import { MAX_FAILURE_AGE_MS } from './explained-error.ts'
 import { withContainerEnd } from './failed-container.ts'
 import { findFailureLook } from './failures.ts'
@@ -99,12 +100,13 @@ const INLINE_COMMAND = /: docker .*/
 /** The remedies for the slot, then the ways to finish the update of its service. */
 function listAdvice(context: SlotContext): readonly Remedy[] {
   const { service: entry, cluster } = context
+  const own = listSlotRemedies(context)
+  const isStopped = isUpdateStopped(entry, cluster)
+  if (own.length === 0 && !isStopped)
+    return guardRemedies(listPrecautions(context), cluster, { service: entry, isTip: true })
+  const steps = isStopped ? remediesForStoppedUpdate(entry, cluster, own) : own
   // The page shows the last lines of the log itself.
-  const remedies = listSlotRemedies(context).filter(({ keyAction }) => keyAction !== 'logs')
-  const steps = isUpdateStopped(entry, cluster) ? listFinishSteps(entry, cluster, remedies) : remedies
-  return steps.length > 0
-    ? guardRemedies(steps, cluster, { service: entry })
-    : guardRemedies(listPrecautions(context), cluster, { service: entry, isTip: true })
+  return guardRemedies(steps, cluster, { service: entry }).filter(({ keyAction }) => keyAction !== 'logs')
 }
 
 /** The remedies for a slot that has no problem now. */

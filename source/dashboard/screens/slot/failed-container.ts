@@ -3,7 +3,7 @@
 import { EXIT_SIGKILL } from '../../../basics/exit-codes.ts'
 import { createFailureKey } from '../../../swarm/cluster/failures.ts'
 import { hasEndedBadly } from '../../../swarm/cluster/service-kind.ts'
-import { UNHEALTHY_ERROR } from '../../../swarm/errors/exit-errors.ts'
+import { UNHEALTHY_ERROR } from '../../../swarm/life/outcome.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
 import { QUIET, STRONG } from '../../../text/theme/theme.ts'

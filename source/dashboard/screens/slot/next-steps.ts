@@ -93,17 +93,20 @@ function explainPendingStart({ service: { service }, slot: { liveTask }, cluster
 }
 
 function explainDelayedStart({ service, slot, cluster, now }: SlotContext): readonly string[] {
-  const startsBy =
-    (slot.liveTask?.createdAt ?? now) + Math.max(service.service.settings.restart.delayMs, MAX_STOP_WAIT_MS)
+  const { liveTask, downReason } = slot
+  const afterStop =
+    downReason?.kind === 'stopping' &&
+    `Starts when the task on ${formatNodeName(downReason.nodeId, cluster)} has stopped`
+  // A task without a node waits for the room of the old one, without a time limit.
+  if (afterStop && liveTask?.state === 'pending') return [afterStop]
+  const startsBy = (liveTask?.createdAt ?? now) + Math.max(service.service.settings.restart.delayMs, MAX_STOP_WAIT_MS)
   if (now - startsBy > SLOW_AFTER_MS) {
     return [
       `It should have started ${formatShortDuration(now - startsBy)} ago. Check the managers, then force update the service.`,
     ]
   }
-  if (slot.downReason?.kind === 'stopping') {
-    return [`Starts when the task on ${formatNodeName(slot.downReason.nodeId, cluster)} has stopped, within a minute`]
-  }
-  return [`Starts ${formatStartTime(slot.liveTask?.createdAt ?? now, service.service, now)}`]
+  if (afterStop) return [`${afterStop}, within a minute`]
+  return [`Starts ${formatStartTime(liveTask?.createdAt ?? now, service.service, now)}`]
 }
 
 /** The restart delay begins when the previous task ends. Swarm creates the new task at that moment. */

@@ -28,7 +28,15 @@ const paused: Partial<ApiReading> = {
   ],
   tasks: [
     ...apiTasks('web', ['w1', 'w2']),
-    apiTask({ id: 'bad', service: 'web', slot: 1, node: 'w1', state: 'failed', error: 'task: non-zero exit (1)' }),
+    apiTask({
+      id: 'bad',
+      service: 'web',
+      image: 'web:2',
+      slot: 1,
+      node: 'w1',
+      state: 'failed',
+      error: 'task: non-zero exit (1)',
+    }),
   ],
 }
 

@@ -140,7 +140,7 @@ describe('the last lines of a failed task', () => {
   })
 
   test('open the whole log of their task', () => {
-    const app = send(openWhy(readingOf([attempt(1)])), ['gives up']).press('down', 'down', 'down', 'enter')
+    const app = send(openWhy(readingOf([attempt(1)])), ['gives up']).press('up', 'enter')
     assert.deepEqual(app.view.screen, { kind: 'logs', ref: { kind: 'task', id: 't1' } })
   })
 
@@ -198,7 +198,7 @@ describe('the last line with an error', () => {
     const layouts = Array.from({ length: 12 }, (_, index) => {
       const reading = readingOf([attempt(1, { error: 'another error' }), attempt(2)])
       const app = send(openWhy(reading, { columns: 80, rows: 28 - index }), lines)
-      return { rows: logRows(app), hasNextStep: labels(app).includes('next') }
+      return { rows: logRows(app), hasNextStep: labels(app).includes('fix') }
     }).filter(({ rows }) => rows.length > 0)
     assert.ok(layouts.some(({ rows }) => rows.length === 1))
     assert.ok(layouts.every(({ rows, hasNextStep }) => hasNextStep && rows[0]?.startsWith('Error: x')))

@@ -92,6 +92,7 @@ describe('a slot whose tasks keep exiting without an error', () => {
     assert.deepEqual(explainSlot(slot), [
       'now: api.1 is not running. It keeps exiting',
       'exited: 2 × in 12 s on m1, w1: exit code 0; last 5 s ago',
+      'fix: Fix the cause, then deploy again if needed',
       'next: New attempt: starting for 2 s',
       'service: 0 of 1 running',
     ])
