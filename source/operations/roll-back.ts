@@ -103,7 +103,7 @@ function explainDoubtfulTarget(entry: ClusterService, old: Service, cluster: Clu
   const previous = judgePreviousVersion(entry, cluster)
   if (previous === 'fails-alike')
     return [danger('may-stay-down', entry, `The previous version has the same fault: ${name} may stay down`)]
-  if (previous === 'failed')
+  if (previous === 'failed' || previous === 'crashed-alike')
     return [warning('may-fail', entry, `The previous version may fail too: its tasks have crashed`)]
   const survivors = findUpdateSlots(entry).flatMap(slot =>
     slot.stage === 'old' && slot.slot.runningTasks.includes(slot.task) ? slot.task : [],

@@ -7,6 +7,7 @@ import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { isRecycling } from '../../swarm/cluster/slot-condition.ts'
 import { judgePausedUpdate } from '../../swarm/cluster/update-condition.ts'
 import { hasNeverBeenHealthy } from '../../swarm/cluster/versions.ts'
+import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { readTaskTemplate } from '../../swarm/snapshot/task-template.ts'
 import { setImage } from '../changes/image-resolution.ts'
@@ -138,9 +139,13 @@ function stopsAllTasks(entry: ClusterService, next: Service): boolean {
   return countAtOnce(next, running) >= running && !returnsToRunningTask(entry, next)
 }
 
-const returnsToRunningTask = ({ service, slots }: ClusterService, { template: { version } }: Service): boolean =>
-  version !== service.template.version &&
-  slots.some(({ runningTasks }) => runningTasks.some(task => task.template.version === version))
+/** Other ports replace all tasks, although no version shows them. */
+function returnsToRunningTask({ service, slots }: ClusterService, next: Service): boolean {
+  const { version } = next.template
+  const keepsPorts = isSameSpec(specOf(service).EndpointSpec, specOf(next).EndpointSpec)
+  if (version === service.template.version || !keepsPorts) return false
+  return slots.some(({ runningTasks }) => runningTasks.some(task => task.template.version === version))
+}
 
 /** With a single task, an outage is unavoidable. With several tasks the settings cause it, which is rarely intended. */
 function explainOutage(entry: ClusterService): Risk {
@@ -157,8 +162,9 @@ function explainUnknownStart(
   cluster: Cluster,
 ): readonly Risk[] {
   const { service } = entry
-  if (next.image !== service.image || returnsToRunningTask(entry, next) || !hasNeverBeenHealthy(entry, cluster))
-    return []
+  const dropsCheck = service.template.healthCheck !== null && next.template.healthCheck === null
+  if (next.image !== service.image || dropsCheck || returnsToRunningTask(entry, next)) return []
+  if (!hasNeverBeenHealthy(entry, cluster)) return []
   if (stopsAll)
     return [
       createClauseRisk(

@@ -41,7 +41,7 @@ export const judgeRollback = memoizeLast((entry: ClusterService, cluster: Cluste
   if (!hasOtherVersion(service) || isOnlyForced(service) || hasWaitingPreviousTask(entry, cluster)) return 'none'
   if (!mayVersionBeCause(entry, cluster)) return 'none'
   const previous = judgePreviousVersion(entry, cluster)
-  if (previous === 'fails-alike') return 'none'
+  if (previous === 'fails-alike' || previous === 'crashed-alike') return 'none'
   const isUnfit = previous === 'failed' || freesData(entry, cluster)
   if (isUnfit && findWorkingImage(entry, cluster) !== null) return 'none'
   const hasDownPeer = listDownPeers(entry, cluster).length > 0

@@ -6,6 +6,7 @@ import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import { canTakeTasks, evaluatePlacement, nodeMeetsConstraints } from '../../swarm/cluster/placement.ts'
 import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
 import { findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
+import { listKnownTasks } from '../../swarm/cluster/task-version.ts'
 import { isEvictedByNode } from '../../swarm/life/outcome.ts'
 import { type Constraint, hasKnownKey, parseConstraints } from '../../swarm/rules/constraints.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -119,13 +120,14 @@ export function restoreLabel(entry: ClusterService, tasks: readonly Task[], clus
  * Replaces the hostname in a constraint if the node on which the last task has met it has another name now. `null` otherwise,
  * also after a change of the constraints.
  */
-export function followRenamedNode({ service, slots }: ClusterService, cluster: Cluster): Proposal | null {
+export function followRenamedNode(entry: ClusterService, cluster: Cluster): Proposal | null {
+  const { service } = entry
   const tie = readConstraints(service).find(
     ({ key, operator }) => operator === '==' && key.toLowerCase() === 'node.hostname',
   )
   if (tie === undefined || cluster.nodes.some(({ node }) => nodeMeetsConstraints(node, [tie]))) return null
-  const [last] = slots
-    .flatMap(({ tasks }) => tasks.filter(hasRun))
+  const [last] = listKnownTasks(entry, cluster)
+    .filter(hasRun)
     .toSorted((one, other) => other.createdAt - one.createdAt)
   const renamed =
     last?.template.placement === service.template.placement ? cluster.nodeById.get(last.nodeId) : undefined

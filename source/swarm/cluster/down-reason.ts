@@ -25,7 +25,7 @@ export function findDownReason(
   const isPlaced = liveTask.nodeId !== '' && !isUnassigned(liveTask.state)
   if (!isPlaced && liveTask.error !== '' && !waitsForNewNode(liveTask, nodes)) {
     const { error, nodeId, stateAt: since } = liveTask
-    return findAwaitedRoom(liveTask, tasks[1], owner.service, nodes) ?? { kind: 'pending', error, nodeId, since }
+    return findAwaitedRoom(liveTask, tasks, owner.service, nodes) ?? { kind: 'pending', error, nodeId, since }
   }
   return (
     findAbsence(liveTask, nodes) ??
@@ -69,15 +69,16 @@ const findAwaitedStop = ({ desired, createdAt }: Task, stopping: Task | undefine
 
 /**
  * In a stop-first update, the scheduler rejects a new task while an old one still holds its host port or its reservation.
- * That may be the old task of another slot, if the new task of that slot has taken the room of `predecessor`.
+ * That may be the old task of another slot, if the new task of that slot has taken the room in the meantime.
  */
 function findAwaitedRoom(
   task: Task,
-  predecessor: Task | undefined,
+  slotTasks: readonly Task[],
   service: Service,
   nodes: NodeIndex,
 ): DownReason | null {
   const isStopping = (one: Task): boolean => one.serviceId === service.id && findActivity(one, nodes) === 'stopping'
+  const predecessor = slotTasks.find(one => one !== task && one.containerId !== '')
   if (predecessor === undefined) return null
   const hasJustStopped = predecessor.state === 'shutdown' && predecessor.stateAt >= task.createdAt
   if (!isStopping(predecessor) && !hasJustStopped) return null

@@ -34,6 +34,8 @@ export type PreviousVersion =
   | 'crashed-later'
   /** Its tasks have only crashed, but that does not show the fault of the present version. */
   | 'failed'
+  /** Its tasks have only crashed, with the error of the present version. Nearly all crashes have one error, so this is no proof. */
+  | 'crashed-alike'
   /** It has the fault of the present version. */
   | 'fails-alike'
   /** No task shows how it runs. */
@@ -47,8 +49,7 @@ export const judgePreviousVersion = memoizeLast((entry: ClusterService, cluster:
   const verdict = judgeRuns(tasks, ownCrashes, crashes, cluster.snapshot.takenAt)
   if (verdict !== 'worked' && wouldBeKilledToo(entry.service, ownCrashes, crashes)) return 'fails-alike'
   const isAlike = verdict === 'failed' && hasOnlyCrashedAlike(tasks, ownCrashes, crashes)
-  // Nearly all crashes have the same error, so it says nothing if another service may have caused them.
-  return isAlike && !mayPeerHaveBeenDown(entry, ownCrashes, cluster) ? 'fails-alike' : verdict
+  return isAlike && !mayPeerHaveBeenDown(entry, ownCrashes, cluster) ? 'crashed-alike' : verdict
 })
 
 /** An update stops the last task of a crash loop. A single crash beside a task that Swarm has stopped shows no loop. */
@@ -65,7 +66,7 @@ function judgeRuns(
   ownCrashes: readonly Task[],
   crashes: readonly Task[],
   now: number,
-): Exclude<PreviousVersion, 'fails-alike'> {
+): PreviousVersion {
   if (findLastWork(tasks, crashes, now) === 0) return ownCrashes.length === 0 ? 'unknown' : 'failed'
   const workedAt = findLastWork(tasks, [...crashes, ...ownCrashes], now)
   return ownCrashes.some(({ stateAt }) => stateAt >= workedAt) ? 'crashed-later' : 'worked'
@@ -75,7 +76,9 @@ function judgeRuns(
 function wouldBeKilledToo(service: Service, ownCrashes: readonly Task[], crashes: readonly Task[]): boolean {
   const kill = crashes.find(wasKilled)
   if (kill === undefined) return false
-  return hasOnlyMoreMemory(service) || ownCrashes.some(task => wasKilled(task) && hasLowerLimit(task, kill))
+  const wasKilledEarlier = (task: Task): boolean =>
+    wasKilled(task) && task.image === kill.image && hasLowerLimit(task, kill)
+  return hasOnlyMoreMemory(service) || ownCrashes.some(wasKilledEarlier)
 }
 
 const wasKilled = ({ exitCode }: Task): boolean => exitCode === EXIT_SIGKILL
@@ -134,7 +137,9 @@ export function findWorkingImage(entry: ClusterService, cluster: Cluster): Worki
   // Without a digest, the tag of the present image names the failing build.
   if ([service.image, removeDigest(service.image)].includes(image)) return null
   const fromThen = tasks.slice(0, tasks.indexOf(last) + 1)
-  return { image, hasCrashedLater: fromThen.some(task => task.image === image && hasCrashed(task, kind)) }
+  const hasCrashedLater = fromThen.some(task => task.image === image && hasCrashed(task, kind))
+  // `judgePreviousVersion` decides about that version, so that a withheld rollback does not return as an image.
+  return hasCrashedLater && image === readPreviousVersion(service).image ? null : { image, hasCrashedLater }
 }
 
 /** With other mounts, the old program may not find its data. A lower memory limit may kill it too. */

@@ -4,7 +4,7 @@
  */
 
 import { formatShortDuration } from '../../basics/durations.ts'
-import { memoize } from '../../basics/memoize.ts'
+import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
 import { isEvictedByNode } from '../life/outcome.ts'
 import { guessStore } from '../rules/data-folders.ts'
@@ -90,10 +90,16 @@ export function listStaysOfSlot(slot: Slot, entry: ClusterService, cluster: Clus
   const mounts = findPersistentMounts(entry)
   const listed = listStays(slot, entry, mounts, cluster)
   if (!listed.some(isGap)) return listed
-  const tasks = listKnownTasks(entry, cluster).filter(task => task.slot === slot.number)
+  const tasks = groupKnownTasks(entry, cluster).get(slot.number) ?? []
+  if (tasks.length === slot.tasks.length) return listed
   const known = listStays({ ...slot, tasks }, entry, mounts, cluster)
   return known.length === 1 && !known.some(isGap) ? known : listed
 }
+
+/** By the number of their slot. */
+const groupKnownTasks = memoizeLast((entry: ClusterService, cluster: Cluster) =>
+  Map.groupBy(listKnownTasks(entry, cluster), ({ slot }) => slot),
+)
 
 /** The last move from another node to `nodeId`. `null` if there is none, or if the slot has not yet worked there since. */
 function findLastMove(

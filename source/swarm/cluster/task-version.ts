@@ -55,10 +55,9 @@ export const listDeletedTasks = memoizeLast((entry: ClusterService, cluster: Clu
   const { service, slots } = entry
   const listedIds = new Set(cluster.tasksByService.get(service.id)?.map(({ id }) => id))
   const latest = cluster.lastTasksByService?.get(service.id) ?? []
+  const listedBySlot = new Map(slots.map(({ key, tasks }) => [key, tasks]))
   const older = [...(cluster.deletedTasks?.get(service.id)?.slots ?? [])].flatMap(([key, deleted]) => {
-    const listed = slots
-      .find(slot => slot.key === key)
-      ?.tasks.map(task => ({ task, removedAt: null, nodeLostAt: null }))
+    const listed = listedBySlot.get(key)?.map(task => ({ task, removedAt: null, nodeLostAt: null }))
     return dateDeletedTasks([...(listed ?? []), ...deleted], service).map(({ task }) => task)
   })
   return [...latest, ...older].filter(({ id }) => !listedIds.has(id))

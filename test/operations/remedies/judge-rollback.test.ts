@@ -283,12 +283,11 @@ describe('a crashing image that is deployed twice', () => {
     assert.doesNotMatch(look(update(seen, 'app', withVariable).pass(60, 10)).page, /Return to/)
   })
 
-  test('returns only with a condition to an image that has crashed since', t => {
+  test('does not return to an image that has crashed since, in the previous version', t => {
     const seen = watch(t, specOf('app'))
     setBehaviour(seen, 'shop/app:1', exits(1_000))
     update(seen, 'app', withVariable).pass(60, 10)
-    const { page } = look(update(seen, 'app', withImage('crash:1')).pass(60, 10))
-    assert.match(page, /^fix: If the last update is the cause, return to shop\/app:1$/m)
+    assert.doesNotMatch(look(update(seen, 'app', withImage('crash:1')).pass(60, 10)).page, /--image/)
   })
 
   const mountAt =

@@ -15,11 +15,12 @@ import { serviceOn } from '../../helpers/operations/carry-out.ts'
 import { planRequests, printPlan, withContainer } from '../../helpers/operations/command-plans.ts'
 import { boundSpec } from '../../helpers/operations/panel-swarm.ts'
 import { onNode, readingOf, rehearseOn } from '../../helpers/planning-builders.ts'
-import { driveSwarm } from '../../helpers/simulated-swarm.ts'
+import { driveSwarm, setHistoryLimit } from '../../helpers/simulated-swarm.ts'
 import {
   assertFirstCommand,
   assertNoRollback,
   countRunning,
+  exits,
   look,
   MIB,
   NO_PATH,
@@ -38,10 +39,10 @@ const force = template => Object.assign(template, { ForceUpdate: Number(template
 const fresh = (context, { swarm }) => new Onlookers(context, swarm).pass(1)
 const clusterIn = ({ app }) => app.state.swarm.reading.cluster
 
-function crash(seen, times, name = 'app') {
+function crash(seen, times, exitCode = 1) {
   for (let round = 0; round < times; round++) {
-    const task = seen.swarm.tasks(name).find(({ Status }) => Status.State === 'running')
-    if (task) seen.swarm.simulator.inject({ kind: 'kill-container', taskId: task.ID, exitCode: 1 })
+    const task = seen.swarm.tasks('app').find(({ Status }) => Status.State === 'running')
+    if (task) seen.swarm.simulator.inject({ kind: 'kill-container', taskId: task.ID, exitCode })
     seen.pass(8, 2)
   }
   return seen
@@ -114,8 +115,9 @@ describe('a broken hotfix for a version that has worked, and then crashed', () =
     const before = crash(watch(t, specOf('app', {}, onNetwork), specOf('db', {}, onNetwork)), 8)
     const seen = hotfix(crash(fresh(t, before), 3)).pass(60, 4)
     assertNoRollback(look(seen))
+    assert.match(look(seen).doctor, /Resume it .*No rollback afterwards/)
     assert.deepEqual(confirm(seen, rollBack(seen)).notes, [
-      'red: The previous version has the same fault: app may stay down',
+      'yellow: The previous version may fail too: its tasks have crashed',
     ])
   })
 
@@ -124,12 +126,31 @@ describe('a broken hotfix for a version that has worked, and then crashed', () =
     assert.match(look(seen).page, /^fix: If the last update is the cause, return to shop\/app:1; db is down too/m)
   })
 
+  test('returns to it with that condition although no other service is down', t => {
+    const seen = update(hotfix(crash(watch(t, specOf('app')), 2)).pass(40, 4), 'app', withVariable).pass(40, 4)
+    assert.match(look(seen).page, /^fix: If the last update is the cause, return to shop\/app:1$/m)
+  })
+
+  test('is not deployed again after its rollback, if it has worked and crashed too', t => {
+    const seen = crash(update(watch(t, specOf('app')), 'app', withImage('shop/app:2')).pass(600, 60), 3)
+    setBehaviour(seen, 'shop/app:1', exits(1_000))
+    applyCommand(seen.swarm, ROLLBACK)
+    assert.deepEqual(look(seen.pass(60, 4)).commands, ['docker service update app'])
+  })
+
+  const limitTo = bytes => template => Object.assign(template.Resources, { Limits: { MemoryBytes: bytes } })
+
+  test('keeps its rollback to a lower memory limit if another image was killed there', t => {
+    const seen = crash(watch(t, specOf('app', {}, limitTo(200 * MIB))), 1, 137)
+    assertFirstCommand(look(update(seen, 'app', limitTo(400 * MIB), withImage('hungry:1')).pass(60, 4)), ROLLBACK)
+  })
+
   test('gets no rollback to a lower memory limit at which it was killed', t => {
-    const limitTo = bytes => template => Object.assign(template.Resources, { Limits: { MemoryBytes: bytes } })
     for (const change of [() => {}, withVariable]) {
       const seen = watch(t, specOf('app', {}, limitTo(200 * MIB)))
       setBehaviour(seen, 'shop/app:1', { memoryBytes: 900 * MIB })
       assertNoRollback(look(update(crash(seen, 4), 'app', limitTo(400 * MIB), change).pass(60, 4)))
+      assert.match(confirm(seen, rollBack(seen)).notes.join(), /^red: The previous version has the same fault/)
     }
   })
 })
@@ -233,6 +254,17 @@ describe('a new task that no node takes during a stop-first update', () => {
       assert.equal(seen.pass(30, 10).status().code, 0)
     })
 
+  test('also after a rollback during the stop', t => {
+    const seen = stopSlowly(t, { ...ON_NODE2, port: 9090 })
+    applyCommand(seen.swarm, ROLLBACK)
+    assert.doesNotMatch(seen.pass(6, 2).status().text, /pending|port 9090/)
+  })
+
+  test('is not promised to start if the same deploy may have dropped it', t => {
+    const seen = update(stopSlowly(t, { ...ON_NODE2, port: 9090 }), 'app').pass(6, 2)
+    assert.match(look(seen).page, /^next: May need a force update/m)
+  })
+
   test('also in a global service', t => {
     const seen = stopSlowly(t, { port: 9090, replicas: 'global' })
     assert.match(look(seen).page, /^now: .* Stopping \d s on node\d: the new task starts afterwards/m)
@@ -315,6 +347,12 @@ describe('a version that has never been healthy', () => {
       }
     })
 
+  test('starts as usual without its check', t => {
+    const withoutCheck = withContainer({ Healthcheck: { Test: ['NONE'] } })
+    const plan = planRequests(deploySlow(t, { replicas: 2 }).swarm, client => client.changeService('app', withoutCheck))
+    assert.match(printPlan(plan), /Takes about/)
+  })
+
   test('differs from one that has passed its check before, and from its rollback', t => {
     const seen = deploySlow(t, { replicas: 2 }, 'sick-later:1').pass(200, 2)
     for (const text of giveMoreTime(seen)) assert.doesNotMatch(text, /healthy, so|last working task/)
@@ -387,6 +425,14 @@ describe('a machine that gets another hostname', () => {
       applyCommand(seen.swarm, commands[0])
       assert.equal(seen.pass(60, 10).status().code, 0)
     })
+
+  test('is found by a deleted task too', t => {
+    const seen = rename(t, 'db-host')
+    setHistoryLimit(seen.swarm, 1)
+    update(seen, 'app', force).pass(60, 5)
+    assert.match(look(seen).doctor, /node3 is now named db-host/)
+    assert.doesNotMatch(look(fresh(t, seen)).doctor, /now named/)
+  })
 
   test('is not confused with a mistyped constraint', t => {
     const seen = watch(t, specOf('app', { hasVolume: true, constraints: ['node.hostname==node3'] }))

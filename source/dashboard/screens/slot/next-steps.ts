@@ -66,7 +66,7 @@ function explainNextSteps(
 ): readonly string[] {
   switch (reason.kind) {
     case 'pending':
-      return [explainPendingStart(context)]
+      return [explainDroppedTask(context) ?? 'Starts once a node fits']
     case 'waiting-to-start':
     case 'stopping':
       return explainDelayedStart(context)
@@ -85,20 +85,21 @@ function explainNextSteps(
   }
 }
 
-function explainPendingStart({ service: { service }, slot: { liveTask }, cluster }: SlotContext): string {
-  if (liveTask === null || !mayBeDropped(liveTask, service)) return 'Starts once a node fits'
+function explainDroppedTask({ service: { service }, slot: { liveTask }, cluster }: SlotContext): string | null {
+  if (liveTask === null || !mayBeDropped(liveTask, service)) return null
   return findUnusedNode(liveTask, service, cluster) === null
     ? 'May need a force update once a node fits: Swarm drops pending tasks when their service changes'
     : 'Probably never starts by itself: Swarm drops pending tasks when their service changes'
 }
 
-function explainDelayedStart({ service, slot, cluster, now }: SlotContext): readonly string[] {
+function explainDelayedStart(context: SlotContext): readonly string[] {
+  const { service, slot, cluster, now } = context
   const { liveTask, downReason } = slot
   const afterStop =
     downReason?.kind === 'stopping' &&
     `Starts when the task on ${formatNodeName(downReason.nodeId, cluster)} has stopped`
   // A task without a node waits for the room of the old one, without a time limit.
-  if (afterStop && liveTask?.state === 'pending') return [afterStop]
+  if (afterStop && liveTask?.state === 'pending') return [explainDroppedTask(context) ?? afterStop]
   const startsBy = (liveTask?.createdAt ?? now) + Math.max(service.service.settings.restart.delayMs, MAX_STOP_WAIT_MS)
   if (now - startsBy > SLOW_AFTER_MS) {
     return [
