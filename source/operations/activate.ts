@@ -11,7 +11,7 @@ import { findDataEffectOfNodeChange } from './data/data-effect.ts'
 import { explainWaitingTasks } from './data/shared-writes.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged } from './progress/progress.ts'
-import { createClauseRisk, type Risk, warning } from './risks/risk.ts'
+import { type Risk, warning } from './risks/risk.ts'
 
 export type Activate = { readonly kind: 'activate' } & AvailabilityChange
 
@@ -67,8 +67,8 @@ export const explainAdmittedUpdates = (changed: Node, entry: ClusterNode, cluste
 /** A plan can't show this: its copy of the swarm has a new leader, which tries all tasks again. */
 function explainDroppedTasks(slots: readonly Slot[], { service }: ClusterService): readonly Risk[] {
   const isDropped = slots.some(({ liveTask }) => liveTask !== null && mayBeDropped(liveTask, service))
-  const clause = 'may need a force update afterwards, because Swarm drops pending tasks when their service changes'
-  return isDropped ? [createClauseRisk('warning', 'dropped-task', service, clause)] : []
+  const clause = 'may need a force update afterwards: Swarm drops pending tasks when their service changes'
+  return isDropped ? [{ ...warning('dropped-task', service, `${service.name} ${clause}`), clause }] : []
 }
 
 export const explainWaitingUpdate = (waiting: ClusterService, cluster: Cluster): readonly Risk[] => [

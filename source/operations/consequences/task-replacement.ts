@@ -165,17 +165,16 @@ function explainUnknownStart(
   const dropsCheck = service.template.healthCheck !== null && next.template.healthCheck === null
   if (next.image !== service.image || dropsCheck || returnsToRunningTask(entry, next)) return []
   if (!hasNeverBeenHealthy(entry, cluster)) return []
-  if (stopsAll)
-    return [
-      createClauseRisk(
-        'danger',
-        'unknown-start',
-        service,
-        'its last working task may stop until the new one is healthy',
-      ),
-    ]
-  const clause = 'this version has never been healthy, so the time of its start is unknown'
-  return [{ ...createClauseRisk('info', 'unknown-start', service, clause), isOngoing: true }]
+  const describe = (weight: Risk['weight'], clause: string): Risk =>
+    createClauseRisk(weight, 'unknown-start', service, clause)
+  return stopsAll
+    ? [describe('danger', 'its last working task may stop until the new one is healthy')]
+    : [
+        {
+          ...describe('info', 'this version has never been healthy, so the time of its start is unknown'),
+          isOngoing: true,
+        },
+      ]
 }
 
 /** Warns that an update starts a run at once, even if none was due. Only for services whose tasks are meant to end. */

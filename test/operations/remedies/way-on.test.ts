@@ -208,7 +208,7 @@ describe('a task that Swarm has dropped while its node was drained', () => {
 
   test('is announced by the confirmation of the activation', t => {
     const listNotes = seen => confirm(seen, onNode(seen.swarm, 'activate', 'node3')).notes
-    assert.match(listNotes(drain(t)).join(), /^yellow: app: may need a force update afterwards/)
+    assert.match(listNotes(drain(t)).join(), /^yellow: app may need a force update afterwards/)
     assert.deepEqual(listNotes(drain(t, false)), [])
   })
 
