@@ -205,13 +205,15 @@ function isNodeSettled({ role, spec, status }: StoredNode): boolean {
   return role === spec.role && status.state !== 'unknown'
 }
 
-/** A task that has completed as it should ends the failures of its slot. The tasks are stored oldest first. */
+/** A task that has completed as it should, or has another version, ends the failures of its slot. The tasks are stored oldest first. */
 export function countRecentFailures(swarm: Swarm): SlotFailures {
   const failures: SlotFailures = new Map()
   for (const task of Object.values(swarm.tasks)) {
     if (task.status.at <= -RECENT_MS) continue
+    const key = slotKey(task)
     if (hasFailedInCopy(swarm, task) && !isOutlived(swarm, task)) countFailure(failures, task)
-    else if (task.status.state === 'complete') failures.delete(slotKey(task))
+    else if (task.status.state === 'complete' || task.specVersion !== failures.get(key)?.last.specVersion)
+      failures.delete(key)
   }
   return failures
 }

@@ -96,6 +96,14 @@ describe('a broken hotfix for a version that has worked, and then crashed', () =
       assert.equal(seen.pass(400, 100).status().code, 0)
     })
 
+  test('has no red note against its rollback while the hotfix runs between two crashes', t => {
+    const seen = watch(t, specOf('app'))
+    setHistoryLimit(seen.swarm, 20)
+    update(crash(seen, 5), 'app', withImage('late:1')).pass(2)
+    crash(seen, 2).pass(20, 4)
+    assert.doesNotMatch(confirm(seen, rollBack(seen)).notes.join(), /red: /)
+  })
+
   function crashClient(context) {
     const db = specOf('db', { constraints: ['node.hostname==node3'] }, onNetwork)
     const seen = watch(context, specOf('app', { constraints: ['node.hostname==node2'] }, onNetwork), db)
