@@ -5,7 +5,7 @@ import { isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { ClusterService, DownReason, NodeIndex, Slot, SlotOwner, StartupState } from './cluster.ts'
+import type { ClusterNode, ClusterService, DownReason, NodeIndex, Slot, SlotOwner, StartupState } from './cluster.ts'
 import { findFailureSeries, selectLatestCause } from './failure-series.ts'
 import { findActivity } from './find-activity.ts'
 import { fitsWithout } from './scheduler-view.ts'
@@ -78,16 +78,15 @@ function findAwaitedRoom(
   nodes: NodeIndex,
 ): DownReason | null {
   const isStopping = (one: Task): boolean => one.serviceId === service.id && findActivity(one, nodes) === 'stopping'
-  const predecessor = slotTasks.find(one => one !== task && one.containerId !== '')
-  if (predecessor === undefined) return null
-  const hasJustStopped = predecessor.state === 'shutdown' && predecessor.stateAt >= task.createdAt
-  if (!isStopping(predecessor) && !hasJustStopped) return null
-  const others = task.nodeId === '' ? [...nodes.nodeById.values()].filter(({ stopping }) => stopping > 0) : []
-  const own = isStopping(predecessor) ? nodes.nodeById.get(predecessor.nodeId) : undefined
-  const found = [...(own ? [own] : []), ...others].find(entry => {
-    const ending = entry.tasks.filter(isStopping)
-    return (entry === own || ending.length > 0) && fitsWithout(ending, task, service, entry)
-  })
+  const own = nodes.nodeById.get(slotTasks.find(isStopping)?.nodeId ?? '')
+  const [, predecessor] = slotTasks
+  const hasJustStopped = predecessor?.state === 'shutdown' && predecessor.stateAt >= task.createdAt
+  if (own === undefined && !hasJustStopped) return null
+  const isMakingRoom = ({ stopping, tasks }: ClusterNode): boolean => stopping > 0 && tasks.some(isStopping)
+  const others = task.nodeId === '' ? [...nodes.nodeById.values()].filter(isMakingRoom) : []
+  const found = [...(own ? [own] : []), ...others].find(entry =>
+    fitsWithout(entry.tasks.filter(isStopping), task, service, entry),
+  )
   return found === undefined ? null : { kind: 'stopping', nodeId: found.node.id, since: task.createdAt }
 }
 

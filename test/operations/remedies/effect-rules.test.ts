@@ -97,6 +97,20 @@ describe('a rollback', () => {
     test(rule, () => assert.deepEqual(apply(cluster, proposals, context), expected))
   }
 
+  test('is dropped if the old version has only crashed alike, but one crash beside a stopped task does not show that', () => {
+    const old = (state, agoMs, fields) => task(state, agoMs, agoMs - 5_000, { image: 'app:0', ...fields })
+    const [first, second, stopped] = [
+      old('failed', 40_000, EXIT_1),
+      old('failed', 30_000, EXIT_1),
+      old('shutdown', 20_000),
+    ]
+    const isAdvised = (...tasks) => apply(updated('paused', [crash, ...tasks]), [goBack], FOR_APP).length > 0
+    assert.deepEqual(
+      [isAdvised(first), isAdvised(first, second, stopped), isAdvised(first, stopped)],
+      [false, false, true],
+    )
+  })
+
   test('is advised if the old version has crashed alike, and only a deleted task shows its recovery', () => {
     const oldCrash = task('failed', 2 * DAY_MS, 2 * DAY_MS - 2_000, { ...EXIT_1, image: 'app:0' })
     const lastTasksByService = updated('paused', [worked]).tasksByService

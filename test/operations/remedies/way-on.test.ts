@@ -278,17 +278,6 @@ describe('a new task that no node takes during a stop-first update', () => {
     assert.match(look(seen).page, /^now: .* Stopping \d s on node\d: the new task starts afterwards/m)
   })
 
-  test('also while the task of another slot has taken its room', t => {
-    const seen = stopSlowly(t, { port: 9090, replicas: 3, update: { Parallelism: 0 } })
-    for (const { ID } of seen.swarm
-      .tasks('app')
-      .filter(({ Status }) => Status.State === 'running')
-      .slice(1)) {
-      seen.swarm.simulator.inject({ kind: 'kill-container', taskId: ID, exitCode: 137 })
-      assert.doesNotMatch(seen.pass(4, 2).status().text, /pending|port 9090/)
-    }
-  })
-
   const addPort = (_, spec) => Object.assign(spec, { EndpointSpec: boundSpec('', { port: 80 }).EndpointSpec })
   for (const [obstacle, change, cause] of [
     ['a reservation that is too large', reserve(2 ** 37), /no node has room/],

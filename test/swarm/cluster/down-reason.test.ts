@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { DownReason } from '../../../source/swarm/cluster/cluster.ts'
@@ -154,4 +154,34 @@ test('failures that Swarm has already deleted are counted too', () => {
   const owner = serviceNamed(clusterOf({ services: [apiService({ name: 'api' })] }), 'api')
   const timesIn = (found: DownReason | null) => (found?.kind === 'failing' ? found.times : found)
   assert.deepEqual([timesIn(slot.downReason), timesIn(findFailingReason(remembered, owner))], [1, 3])
+})
+
+describe('a new task that lacks the room of an old one', () => {
+  const LARGE = { MemoryBytes: 3 * 2 ** 30 }
+  const reserving = (service, slot, fields) => apiTask({ service, slot, reservations: LARGE, ...fields })
+  const stopping = (service, slot, node) => reserving(service, slot, { node, desired: 'shutdown' })
+  const stopped = stateAgoMs => reserving('db', 1, { node: 'w1', state: 'shutdown', stateAgoMs })
+  const waiting = { state: 'pending', desired: 'ready', error: 'no suitable node', createdAgoMs: 10_000 }
+  const takesW1 = reserving('db', 2, { node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: 10_000 })
+
+  /** Each worker has room for one task. The new task of db.1 is 10 s old. */
+  function findKind(...tasks) {
+    const nodes = ['w1', 'w2'].map(name => apiNode({ name, resources: { NanoCPUs: 2e9, MemoryBytes: 4 * 2 ** 30 } }))
+    const services = ['db', 'web'].map(name => apiService({ name, replicas: 2, reservations: LARGE }))
+    const cluster = clusterOf({ nodes, services, tasks: [reserving('db', 1, waiting), ...tasks] })
+    return cluster.services[0].slots[0].downReason.kind
+  }
+
+  for (const [situation, kind, tasks] of [
+    ['its predecessor is stopping', 'stopping', [stopping('db', 1, 'w1')]],
+    [
+      'another slot has taken its room, and is making its own free',
+      'stopping',
+      [stopped(2_000), takesW1, stopping('db', 2, 'w2')],
+    ],
+    ['its predecessor ended long before it', 'pending', [stopped(60_000), takesW1, stopping('db', 2, 'w2')]],
+    ['it has no predecessor', 'pending', [takesW1, stopping('db', 2, 'w2')]],
+    ['only a task of another service is stopping', 'pending', [stopped(2_000), takesW1, stopping('web', 1, 'w2')]],
+  ])
+    test(`counts as ${kind} if ${situation}`, () => assert.equal(findKind(...tasks), kind))
 })
