@@ -133,7 +133,10 @@ export const mayBeDropped = (task: Task, { hasPreviousSpec, updatedAt, update }:
   hasPreviousSpec &&
   (update?.startedAt ?? updatedAt) > task.createdAt
 
-/** A node that has room for a task that may be dropped; otherwise `null`. A node's `updatedAt` says nothing: networks renew it. */
+/**
+ * A node that has room for a task that may be dropped; otherwise `null`. The API does not show since when it has room: a
+ * node's `updatedAt` also changes when a task there joins a network.
+ */
 export function findUnusedNode(task: Task, service: Service, cluster: Cluster): ClusterNode | null {
   if (!mayBeDropped(task, service)) return null
   const { findObstacle } = preparePipeline(readTaskNeeds(service, task, cluster), viewCluster(cluster))

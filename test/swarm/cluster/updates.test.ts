@@ -22,7 +22,11 @@ test('an update without progress for three days is a problem, and the doctor say
   )
   const advice = reportAdvice(cluster).find(({ kind }) => kind === 'update-stalled')
   assert.equal(advice?.text, text)
-  assert.deepEqual(advice?.commands.slice(0, 2), ['docker service update --force shop', 'docker service rollback shop'])
+  assert.deepEqual(advice?.commands, [
+    'docker service update --force shop',
+    'docker service rollback shop',
+    'docker service ps --no-trunc shop',
+  ])
 })
 
 test('the tasks of a service are searched once per reading, not once per frame', () => {
