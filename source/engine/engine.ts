@@ -5,6 +5,7 @@ import type { LogSource, Ref, ResourceRef } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import type { ReadingScope } from '../swarm/connection/reading-periods.ts'
 import type { LogLine } from '../swarm/logs/line.ts'
+import type { KnownValues } from '../swarm/masking/mask-variables.ts'
 import type { SecretContent, SecretKind } from '../swarm/rules/secret-rules.ts'
 
 /** The result of a call to an engine. Expected failures are values, not exceptions. */
@@ -67,7 +68,7 @@ export type Engine = {
    * Reads a list or an object that is not part of a swarm reading. Its shape is not checked. Listed networks include
    * their address use (`Status`) if the engine reports it.
    */
-  readonly fetchResource: (ref: ResourceRef, signal: AbortSignal) => Promise<EngineResult<unknown>>
+  readonly fetchResource: (ref: ResourceRef, signal: AbortSignal, known?: KnownValues) => Promise<EngineResult<unknown>>
   /** Reads the IDs of all objects of a kind in one call. `fetchResource` may need a call for each network. */
   readonly listIds: (kind: ListedKind, signal: AbortSignal) => Promise<EngineResult<readonly string[]>>
   /** Whether a secret or config has this content. Sends the content, and changes nothing. */

@@ -17,8 +17,8 @@ export function createResourceFetcher(
   clock: Clock,
 ): Engine['fetchResource'] {
   const networks = new NetworkReader(client, clock)
-  return (ref, signal) => {
-    if (ref.kind === 'log-tail') return readLogTail(tailClient, ref.taskId, signal, clock)
+  return (ref, signal, known) => {
+    if (ref.kind === 'log-tail') return readLogTail(tailClient, ref.taskId, signal, clock, known)
     return ref.kind === 'networks' ? networks.read(signal) : fetchResource(client, ref, signal)
   }
 }

@@ -5,6 +5,7 @@ import type { LogSource } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { createLineReader, createPartJoiner, dropCursorCodes, type LogLine } from '../swarm/logs/line.ts'
 import { createLogTail, type LogTail } from '../swarm/logs/tail.ts'
+import type { KnownValues } from '../swarm/masking/mask-variables.ts'
 import { type EngineResult, failedResult, type LogListener, type LogStart, okResult } from './engine.ts'
 import type { EngineClient } from './http/client.ts'
 import { requestBytes, requestStream } from './http/request.ts'
@@ -40,6 +41,7 @@ export async function readLogTail(
   taskId: string,
   signal: AbortSignal,
   clock: Clock,
+  known?: KnownValues,
 ): Promise<EngineResult<LogTail>> {
   const path = `/tasks/${encodeURIComponent(taskId)}/logs`
   const answer = await requestTail(client, path, signal, clock)
@@ -52,7 +54,7 @@ export async function readLogTail(
   const texts = [...frames, ...parser.flush()].flatMap(frame => readFrame(frame)?.text ?? [])
   if (answer.value.isCut && texts.length + errors.length === 0)
     return failedResult({ kind: 'over-limit', path, limit: 'time', amount: LIMITS.callsMs.logTail })
-  return okResult(createLogTail(texts, errors[0] ?? ''))
+  return okResult(createLogTail(texts, errors[0] ?? '', known))
 }
 
 /** Swarm sometimes never ends its answer, so the body is cut when it falls silent, or at the time limit. */

@@ -16,7 +16,12 @@ import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { explainRunningUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
-import { explainSettingChange, joinMounts, listSettingChanges } from './consequences/setting-changes.ts'
+import {
+  explainSettingChange,
+  joinMounts,
+  listSettingChanges,
+  replaceNetworkId,
+} from './consequences/setting-changes.ts'
 import { explainNewRun, mayReplaceTasks } from './consequences/task-replacement.ts'
 import { explainChangedMounts } from './data/changed-mounts.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
@@ -79,7 +84,7 @@ function explainRollback(entry: ClusterService, cluster: Cluster): readonly Cons
     ...(ageMs > DAY_MS
       ? [{ ...info(`Undoes an update from ${formatShortDuration(ageMs)} ago`), isSetting: true }]
       : []),
-    ...joinMounts(changes).map(explainSettingChange),
+    ...joinMounts(changes).map(change => explainSettingChange(replaceNetworkId(change, cluster.lastNetworks ?? []))),
     ...(changes.length === 0 ? [info(NOTHING_DIFFERS[whyNothingDiffers(present, previous)])] : []),
     ...(haveSameTasks(service, old)
       ? explainResumedFailure(entry, cluster)

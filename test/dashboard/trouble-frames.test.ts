@@ -54,7 +54,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
   new: {
     ...REPORTED_SWARMS['stuck-tasks'],
     service: 'tiny_echo',
-    expectedTexts: [/tiny_echo\.1 is not running\. New 2 h/, /tiny_default \(10\.135\.0\.0\/30\) has no free address/],
+    expectedTexts: [/[▲✗] New 2 h/, /tiny_default \(10\.135\.0\.0\/30\) has no free address/],
   },
   pending: {
     reading: createReading(
@@ -65,26 +65,26 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
         createdAgoMs: HOUR_MS,
       },
     ),
-    expectedTexts: [/shop\.1 is not running\. Pending/, /m1, w1, w2: does not meet node\.labels\.disk==ssd/],
+    expectedTexts: [/[▲✗] Pending/, /m1, w1, w2: does not meet node\.labels\.disk==ssd/],
   },
   assigned: {
     ...REPORTED_SWARMS['stuck-tasks'],
     service: 'agent',
-    expectedTexts: [/agent\.w1 is not running\. Assigned 3 h: w1 has not accepted it/, /the engine on w1 hangs/],
+    expectedTexts: [/[▲✗] Assigned 3 h: w1 has not accepted it/, /the engine on w1 hangs/],
   },
   preparing: {
     ...REPORTED_SWARMS['stuck-tasks'],
     service: 'queue',
-    expectedTexts: [/queue\.1 is not running\. Preparing 39 min on w1/, /a large image, a slow registry/],
+    expectedTexts: [/[▲✗] Preparing 39 min on w1/, /a large image, a slow registry/],
   },
   starting: {
     reading: withHealthCheck(createReading({}, { state: 'starting', node: 'w1', createdAgoMs: 20 * MINUTE_MS })),
-    expectedTexts: [/shop\.1 is not running\. Starting 20 min on w1/, /a health check that cannot pass/],
+    expectedTexts: [/[▲✗] Starting 20 min on w1/, /a health check that cannot pass/],
   },
   rejected: {
     ...REPORTED_SWARMS['slow-and-old'],
     service: 'auth',
-    expectedTexts: [/auth\.1 is not running/, /No such image: reg\.lan:5000\/auth:7/, /registry.* login/],
+    expectedTexts: [/Can't pull reg\.lan:5000\/auth:7/, /registry.* login/],
   },
   failed: {
     reading: createReading(
@@ -92,14 +92,14 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
       ...createFailures({ state: 'failed', error: 'task: non-zero exit (137)', exitCode: 137, desired: 'shutdown' }),
       { state: 'ready', desired: 'ready', node: 'w1', createdAgoMs: SECOND_MS },
     ),
-    expectedTexts: [/shop\.1 is not running\. It keeps crashing/, /killed \(SIGKILL\), often out of memory/],
+    expectedTexts: [/[▲✗] Keeps crashing Exit code 137/, /w1 ran out of memory/],
   },
   complete: {
     reading: createReading(
       { restartCondition: 'on-failure', ports: [{ PublishedPort: 80, TargetPort: 80, Protocol: 'tcp' }] },
       { state: 'complete', desired: 'shutdown', node: 'w1', exitCode: 0, createdAgoMs: HOUR_MS },
     ),
-    expectedTexts: [/shop\.1 is not running\. Complete, not restarted/, /the restart condition is on-failure/],
+    expectedTexts: [/[▲✗] Exited Exit code 0/, /Not restarted/, /the restart condition is on-failure/],
   },
   'removed-node': {
     reading: createReading(
@@ -134,7 +134,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
         }),
       ],
     },
-    expectedTexts: [/paused 1\/2/, /shop\.1/, /non-zero exit \(3\)/],
+    expectedTexts: [/The update is paused Exit code 3, once on w1/, /1 old task still runs/, /shop\.1 is running/],
   },
   'node-down': {
     ...REPORTED_SWARMS['global-on-dead-node'],
@@ -144,7 +144,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
 }
 
 /** The text on the screen without frames and line ends. */
-const textOf = (frame: string) => frame.replace(/[^\p{L}\p{N}\p{P}\p{Sm}$ ]|[│┃]/gu, ' ').replace(/\s+/g, ' ')
+const textOf = (frame: string) => frame.replace(/[^\p{L}\p{N}\p{P}\p{Sm}$▲✗ ]|[│┃]/gu, ' ').replace(/\s+/g, ' ')
 
 const expectAtSize = createFrameCheck({ none: ['trouble-failed', 'trouble-pending', 'trouble-node-down'] })
 

@@ -23,3 +23,9 @@ test('an answer without these fields shows nothing', () => {
   for (const answer of [{}, { State: null, Config: null }, { State: { Health: { FailingStreak: 9, Log: null } } }])
     assert.deepEqual(readContainerEnd(answer), { isOutOfMemory: false, failedCheck: null })
 })
+
+test('the output of a check has no value of a variable', () => {
+  const Health = { FailingStreak: 3, Log: [failed('no answer from a-long-plain-value')] }
+  const { failedCheck } = readContainerEnd({ State: { Health }, Config: { Env: ['DSN=a-long-plain-value'] } })
+  assert.deepEqual(failedCheck.lines, ['no answer from •••'])
+})

@@ -105,7 +105,7 @@ export const GENERAL_KEYS: readonly Action[] = [
     isUrgent: isWhyUrgent,
     command: {
       name: 'why',
-      argument: ['service', 'task'],
+      argument: ['service', 'task', 'node'],
       description: "why a slot isn't running",
       runOn: (state, named) => stay(openWhyOf(state, named)),
     },

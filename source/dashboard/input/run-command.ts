@@ -1,4 +1,4 @@
-import { listNames } from '../../basics/name-lists.ts'
+import { formatAlternatives, listNames } from '../../basics/name-lists.ts'
 import { findClosestWord } from '../../basics/text.ts'
 import type { Operation } from '../../operations/operation.ts'
 import { acceptValue, type Parsed } from '../../operations/values/typed-value.ts'
@@ -192,7 +192,8 @@ function explainUnknownName(state: State, kinds: readonly CommandObjectKind[], n
 }
 
 /** A list of many kinds would push the name off the line. */
-const formatKinds = (kinds: readonly CommandObjectKind[]): string => (kinds.length > 3 ? 'object' : kinds.join(' or '))
+const formatKinds = (kinds: readonly CommandObjectKind[]): string =>
+  kinds.length > 3 ? 'object' : formatAlternatives(kinds)
 
 type FetchedKind = 'network' | 'volume' | 'secret' | 'config'
 

@@ -393,11 +393,11 @@ const maxDurationOf = (operation: Operation): number =>
 
 async function fetchResource(
   engine: Engine,
-  { requestId, ref }: Effect & { kind: 'fetch' },
+  { requestId, ref, known }: Effect & { kind: 'fetch' },
   dispatch: Dispatch,
   clock: Clock,
 ): Promise<void> {
-  const answer = await withTimeout(clock, LIMITS.callsMs.fetch, signal => engine.fetchResource(ref, signal))
+  const answer = await withTimeout(clock, LIMITS.callsMs.fetch, signal => engine.fetchResource(ref, signal, known))
   const key = resourceKey(ref)
   if (answer.ok) dispatch({ kind: 'fetched', key, requestId, value: answer.value })
   else dispatch({ kind: 'fetch-failed', key, requestId, problem: answer.problem })

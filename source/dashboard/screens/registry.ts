@@ -26,7 +26,7 @@ import { type PanelDefinition, type ScreenDefinition, screenWith } from './panel
 import { findSelectedId, findSelectedRow, listRows } from './panels/rows.ts'
 import { REBALANCE_SCREEN } from './rebalance/rebalance-screen.ts'
 import { SERVICE_SCREEN } from './service/service.tsx'
-import { SLOT_SCREEN } from './slot/slot.tsx'
+import { SLOT_SCREEN } from './slot/slot.ts'
 import { STACK_SCREEN } from './stack/stack.tsx'
 import { SWARM_FACTS } from './swarm/swarm.tsx'
 import { TOP_SCREEN } from './top/top.tsx'

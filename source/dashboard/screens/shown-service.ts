@@ -1,6 +1,8 @@
 import { listChangeOperations } from '../../operations/remedies/remedy.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
+import { isScaledToZero } from '../../swarm/cluster/stacks.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
+import { swarmNow } from '../state/clock.ts'
 import { currentView, type ScreenRef, serviceIdOfScreen } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { DOCTOR_TAB, findChecksTab } from './checks/checks.ts'
@@ -10,6 +12,7 @@ import { MAINTENANCE } from './maintenance/maintenance.tsx'
 import { MATRIX } from './matrix/matrix-panel.tsx'
 import { NODES } from './nodes/nodes.tsx'
 import { findSelectedId, findSelectedRow } from './panels/rows.ts'
+import { formatTimeAtZero } from './service/change-summary.ts'
 import { SERVICES } from './services/services.tsx'
 
 /** The service of the screen, or the selected one. */
@@ -76,3 +79,11 @@ function findServiceOfSubject(state: State): ClusterService | null {
 /** For the screens about a service: its page, its history and its slots. */
 export const hasService = (screen: ScreenRef, cluster: Cluster): boolean =>
   cluster.serviceById.has(serviceIdOfScreen(screen) ?? '')
+
+/** The text of a panel that lists no task of the shown service. */
+export function explainNoTasks(state: State): string {
+  const service = findShownService(state)?.service
+  return service && isScaledToZero(service)
+    ? `Scaled to 0 replicas ${formatTimeAtZero(service, swarmNow(state))}`
+    : 'No tasks yet'
+}

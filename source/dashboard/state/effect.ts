@@ -14,6 +14,7 @@ import type { ClusterOptions } from '../../swarm/cluster/build-cluster.ts'
 import type { ServiceContainer } from '../../swarm/cluster/inventory.ts'
 import type { ManagerAddress } from '../../swarm/connection/connection-settings.ts'
 import type { ReadingScope } from '../../swarm/connection/reading-periods.ts'
+import type { KnownValues } from '../../swarm/masking/mask-variables.ts'
 import type { NodeTarget } from '../../swarm/nodes/node-target.ts'
 import type { Resources } from '../../swarm/snapshot/node.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -108,8 +109,14 @@ export type Effect =
   | { readonly kind: 'strike'; readonly controlSocket: string; readonly fault: Fault }
   /** Forces a new cluster on a simulated machine, which becomes the only manager. */
   | { readonly kind: 'force-new-cluster'; readonly controlSocket: string; readonly newCluster: NewCluster }
-  /** Reads an object that a screen needs in addition to the reading. */
-  | { readonly kind: 'fetch'; readonly requestId: number; readonly host: number; readonly ref: ResourceRef }
+  /** Reads an object that a screen needs in addition to the reading. `known`: the values to mask in a log. */
+  | {
+      readonly kind: 'fetch'
+      readonly requestId: number
+      readonly host: number
+      readonly ref: ResourceRef
+      readonly known?: KnownValues
+    }
   /**
    * Follows these logs as one. Stops logs that were followed under another ID. Open streams with the same ID and host
    * stay open. `since`, `tail`: as in `LogStart`. `reopensEnded`: also opens streams again that have ended.

@@ -99,6 +99,7 @@ export function createInitialState(options: {
       trends: [],
       nodeReports: NO_NODE_REPORTS,
       inventory: NO_INVENTORY,
+      earlierDeploys: [],
       containerEnds: NO_CONTAINER_ENDS,
       nodeRequests: NO_NODE_REQUESTS,
       networkCheck: null,

@@ -30,5 +30,7 @@ function liveView(state: State): View {
   const subject = state.past?.live?.log?.subject
   const isOpenLog =
     screen.kind === 'logs' && subject !== undefined && isSameScreen(screen, { kind: 'logs', ref: subject })
-  return isOpenLog || screen.kind === 'contexts' ? { ...view, selection: {}, marks: {} } : OVERVIEW
+  return isOpenLog || screen.kind === 'contexts' ? { ...view, selection: {}, marks: {} } : HIDDEN_OVERVIEW
 }
+
+const HIDDEN_OVERVIEW: View = { ...OVERVIEW, isHidden: true }

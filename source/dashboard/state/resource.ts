@@ -1,14 +1,22 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
-import type { ObjectKind, Ref, ResourceRef } from '../../swarm/api/references.ts'
+import type { LogTailRef, ObjectKind, Ref, ResourceRef } from '../../swarm/api/references.ts'
+import type { LogTail } from '../../swarm/logs/tail.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
 import type { PastMoment, Resource } from './observations.ts'
 import type { PastState, State } from './state.ts'
 
 export function resourceKey(ref: ResourceRef): string {
-  if (ref.kind === 'log-tail') return `${ref.kind}/${ref.taskId}`
+  if (ref.kind === 'log-tail') return `${ref.kind}/${ref.taskId}${ref.end === null ? '/running' : ''}`
   return isObject(ref) ? `${ref.kind}/${ref.id}` : ref.kind
 }
+
+export type LogTailResource = Resource & { readonly ref: LogTailRef }
+
+export const isLogTail = (resource: Resource): resource is LogTailResource => resource.ref.kind === 'log-tail'
+
+/** Has no lines before the answer. */
+export const tailOf = ({ value }: Resource): LogTail => (value as LogTail | null) ?? { lines: [], missingLogs: '' }
 
 /** The swarm has no ID, so it is the same resource as an object and as a list. */
 type ObjectRef = Ref<Exclude<ObjectKind, 'swarm'>>

@@ -49,6 +49,8 @@ export type View = {
   readonly rebalanceChoice?: RebalanceChoice
   /** The user has asked the doctor to read the nodes. */
   readonly mayLogIn?: boolean
+  /** The view is not on the screen, because the user looks at the past. */
+  readonly isHidden?: true
   /** For inspected objects. Omitted until the user changes an option. */
   readonly documentOptions?: DocumentOptions
 }

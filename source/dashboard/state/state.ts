@@ -9,6 +9,7 @@ import type { ListedContext } from '../../swarm/connection/docker-context.ts'
 import type { KnownFault } from '../../swarm/network/known-faults.ts'
 import type { SecretContent } from '../../swarm/rules/secret-rules.ts'
 import type { ContainerEnds } from '../../swarm/snapshot/container-end.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Terminal } from '../../text/theme/terminal.ts'
 import type { ThemeName } from '../../text/theme/themes.ts'
 import type { DisplayClock } from './display-clock.ts'
@@ -67,6 +68,8 @@ export type SwarmState = {
   readonly resources: Readonly<Record<string, Resource>>
   /** Tasks that Swarm has deleted, and earlier states of the tasks that it still lists. */
   readonly taskHistory: TaskHistory
+  /** Services as they were after a deploy that a scale or a force update has followed, oldest first. Swarm keeps only the last change. */
+  readonly earlierDeploys: readonly Service[]
   readonly trends: readonly TrendSample[]
   readonly nodeReports: NodeReports
   readonly nodeRequests: NodeRequests

@@ -114,6 +114,7 @@ export function hasOtherContent(drawn: State, state: State): boolean {
     differs(before?.cluster ?? null, after?.cluster ?? null, [
       'snapshot',
       'lastNodeNames',
+      'lastNetworks',
       'deletedTasks',
       'lastTasksByService',
     ]) ||

@@ -1,6 +1,6 @@
 import { createLogTail } from '../../swarm/logs/tail.ts'
 import type { ContainerEnd, ContainerEnds } from '../../swarm/snapshot/container-end.ts'
-import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
+import { asList, asObject, asText, asTexts } from '../../swarm/snapshot/read-field.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { type EngineResult, okResult } from '../engine.ts'
 import type { EngineClient } from '../http/client.ts'
@@ -33,7 +33,10 @@ type InspectedContainer = {
     readonly OOMKilled?: boolean
     readonly Health?: InspectedHealth | undefined
   }
-  readonly Config?: { readonly Healthcheck?: { readonly Retries?: number | undefined } | undefined }
+  readonly Config?: {
+    readonly Env?: string[]
+    readonly Healthcheck?: { readonly Retries?: number | undefined } | undefined
+  }
 }
 
 type InspectedHealth = {
@@ -52,12 +55,13 @@ export function readContainerEnd({ State, Config }: InspectedContainer): Contain
   const retries = asObject(asObject(Config).Healthcheck).Retries || DEFAULT_RETRIES
   const failed = FailingStreak < retries ? [] : asList(Log).slice(-FailingStreak).map(asObject)
   const last = failed.findLast(({ Output }) => asText(Output).trim() !== '') ?? failed[0]
+  const known = { variables: asTexts(asObject(Config).Env), secrets: [] }
   return {
     isOutOfMemory: OOMKilled === true,
     failedCheck:
       last === undefined
         ? null
-        : { exitCode: Number(last.ExitCode), lines: createLogTail(splitOutput(last.Output), '').lines },
+        : { exitCode: Number(last.ExitCode), lines: createLogTail(splitOutput(last.Output), '', known).lines },
   }
 }
 

@@ -3,6 +3,7 @@ import { hasSecretPart } from '../../swarm/masking/mask-text.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import { toEffectiveSpec } from '../../swarm/rules/effective-spec.ts'
 import { diffSpecs, joinReferences, type SettingChange, shortenTitle } from '../../swarm/snapshot/diff-specs.ts'
+import type { Network } from '../../swarm/snapshot/network.ts'
 import { type Consequence, effect } from './consequence.ts'
 
 /** The settings whose effective values differ between two specs of a service. */
@@ -25,6 +26,15 @@ export function joinMounts(changes: readonly SettingChange[]): readonly SettingC
     const describe = (side: 'before' | 'after') => type[side] && [type[side], source?.[side]].filter(Boolean).join(' ')
     return { ...type, title, before: describe('before'), after: describe('after') }
   })
+}
+
+/** Specs refer to networks by ID. The title shows the name instead. */
+export function replaceNetworkId(setting: SettingChange, networks: readonly Network[]): SettingChange {
+  const { title, listItem } = setting
+  const name = listItem?.field === 'Networks' ? networks.find(({ id }) => id === listItem.name)?.name : undefined
+  return listItem === null || name === undefined
+    ? setting
+    : { ...setting, title: title.replace(listItem.name, () => name) }
 }
 
 /** `memory limit: 64 MiB → 128 MiB`. */

@@ -2,7 +2,7 @@ import type { Cluster, Slot } from '../../swarm/cluster/cluster.ts'
 import { explainDownReason } from '../../swarm/cluster/down-reason.ts'
 import { findPendingCause } from '../../swarm/cluster/pending-tasks.ts'
 import { describeTaskEnd, shortenPullError } from '../../swarm/cluster/task-end.ts'
-import { explainError } from '../../swarm/errors/explain-error.ts'
+import { formatErrorCause } from '../../swarm/errors/explain-error.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
@@ -19,7 +19,7 @@ export function describeSlot({ name, downReason, liveTask }: Slot, cluster: Clus
 /** The cause of the error of a task that has not ended. It is shorter than the error. `null` if it is unknown. */
 export function findPlainCause(task: Task | null, cluster: Cluster): string | null {
   if (task === null || task.error === '' || isTerminal(task.state)) return null
-  return task.state === 'pending' ? findPendingCause(task, cluster) : explainError(task, cluster).cause || null
+  return task.state === 'pending' ? findPendingCause(task, cluster) : formatErrorCause(task, cluster) || null
 }
 
 export type TaskFailure = { readonly kind: 'task-failed'; readonly slot: SlotState }

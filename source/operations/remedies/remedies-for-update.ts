@@ -57,7 +57,7 @@ export function remediesForStoppedUpdate(
   const cure = waysAround.length > 0 ? waysAround : fixes
   const wayBack = (words: string): readonly Proposal[] => (cure.some(isRollback) ? [] : [rollBack(words)])
   if (pause === 'failing')
-    return [...wayBack('Roll back first'), ...cure, resume('Or resume it once the cause is fixed')]
+    return [...wayBack('Roll back first'), ...cure, resume('Or resume the update once the cause is fixed')]
   if (canBeMissingNetwork(entry)) return [manualRemedy('other', RECREATE_SERVICE_ADVICE)]
   const mayRestart = findStalledUpdate(entry, cluster)?.isUnplaced === false
   const restart = operationRemedy(

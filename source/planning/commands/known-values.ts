@@ -1,9 +1,8 @@
 import { parseJsonOrNull } from '../../basics/objects.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
-import { findCommandPasswords, findSettingSecrets } from '../../swarm/masking/find-passwords.ts'
 import type { KnownValues } from '../../swarm/masking/mask-variables.ts'
-import { asLabels, asList, asObject, asText, asTexts } from '../../swarm/snapshot/read-field.ts'
-import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
+import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
+import { listSpecValues } from '../../swarm/snapshot/spec-values.ts'
 import type { SwarmObjects } from './command-trial.ts'
 import type { Write } from './writes.ts'
 
@@ -25,11 +24,12 @@ export function listKnownValues(
     ),
     ...bodiesOf('service'),
   ]
+  const { variables, names, secrets } = listSpecValues(specs)
   return {
-    variables: specs.flatMap(spec => asTexts(containerOf(spec).Env)),
+    variables,
     names: new Set([
       ...writes.flatMap(({ name, stack }) => [name, stack]),
-      ...specs.flatMap(listNames),
+      ...names,
       ...[before.networks, before.secrets, before.configs].flatMap(table =>
         Object.values<{ readonly name: string }>(table).map(({ name }) => name),
       ),
@@ -37,28 +37,8 @@ export function listKnownValues(
     ]),
     secrets: [
       ...ownSecrets,
-      ...specs.flatMap(findSpecSecrets),
+      ...secrets,
       ...secretData.flatMap(base64 => [base64, Buffer.from(base64, 'base64').toString()]),
     ],
   }
-}
-
-const containerOf = ({ TaskTemplate }: ApiServiceSpec) => asObject(asObject(TaskTemplate).ContainerSpec)
-
-/** The names of a service and of its stack, its image, and the parts of that. */
-function listNames(spec: ApiServiceSpec): readonly string[] {
-  const [image = ''] = asText(containerOf(spec).Image).split('@')
-  return [asText(spec.Name), asLabels(spec.Labels)[STACK_LABEL] ?? '', image, ...image.split(/[/:]/)]
-}
-
-function findSpecSecrets(spec: ApiServiceSpec): readonly string[] {
-  const { Command, Args, Healthcheck, Labels, Mounts } = containerOf(spec)
-  const commands = [[...asTexts(Command), ...asTexts(Args)], asTexts(asObject(Healthcheck).Test)]
-  const settings = [
-    spec.Labels,
-    Labels,
-    asObject(asObject(spec.TaskTemplate).LogDriver).Options,
-    ...asList(Mounts).map(mount => asObject(asObject(asObject(mount).VolumeOptions).DriverConfig).Options),
-  ]
-  return [...commands.flatMap(findCommandPasswords), ...settings.map(asLabels).flatMap(findSettingSecrets)]
 }

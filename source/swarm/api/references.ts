@@ -16,7 +16,13 @@ export type LogSource = Ref<'service' | 'task'>
 
 /** Data that is requested only when it is needed. Nodes, services and tasks are part of every reading. */
 export type ResourceRef =
-  | { readonly kind: 'swarm' | 'networks' | 'volumes' | 'secrets' | 'configs' }
-  | Ref<ObjectKind>
-  /** The last lines of a task that has ended. The value is a `LogTail`. */
-  | { readonly kind: 'log-tail'; readonly taskId: string }
+  { readonly kind: 'swarm' | 'networks' | 'volumes' | 'secrets' | 'configs' } | Ref<ObjectKind> | LogTailRef
+
+/** The last lines of a task. The value is a `LogTail`. */
+export type LogTailRef = {
+  readonly kind: 'log-tail'
+  readonly taskId: string
+  readonly serviceId: string
+  /** Equal for tasks of one version that have ended alike. `null` while the task runs, and its log can still grow. */
+  readonly end: string | null
+}

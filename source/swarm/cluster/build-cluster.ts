@@ -26,7 +26,7 @@ import { assessQuorum } from './quorum.ts'
  * `zoneLabel`: the node label that names the zone; `''` tries `ZONE_LABELS`. `previous`: the cluster of an earlier
  * reading, whose unchanged parts are reused.
  */
-export type ClusterOptions = Pick<Cluster, 'lastNodeNames' | 'deletedTasks' | 'lastTasksByService'> & {
+export type ClusterOptions = Pick<Cluster, 'lastNodeNames' | 'lastNetworks' | 'deletedTasks' | 'lastTasksByService'> & {
   readonly zoneLabel?: string
   readonly previous?: Cluster | null
 }

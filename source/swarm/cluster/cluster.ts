@@ -3,6 +3,7 @@ import type { ObservedTask } from '../life/task-life.ts'
 import type { NodeAvailability, NodeRole } from '../rules/node-spec.ts'
 import type { TaskState } from '../rules/task-states.ts'
 import type { UpdateState } from '../rules/update-states.ts'
+import type { Network } from '../snapshot/network.ts'
 import type { Node, NodeState } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
@@ -24,6 +25,8 @@ export type Cluster = {
   readonly deletedTasks?: ReadonlyMap<string, { readonly slots: ReadonlyMap<string, readonly ObservedTask[]> }>
   /** The `tasksByService` of the reading before, if `deletedTasks` lacks those that Swarm has deleted since. */
   readonly lastTasksByService?: Groups<Task> | undefined
+  /** The networks that were read before, for their names. A reading has only their IDs. */
+  readonly lastNetworks?: readonly Network[]
   readonly serviceById: ReadonlyMap<string, ClusterService>
   /** All tasks by `nodeId` and by `serviceId`, including those without a node and those of removed objects. */
   readonly tasksByNode: Groups<Task>

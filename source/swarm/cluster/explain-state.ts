@@ -1,4 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { formatDuration } from '../../basics/durations.ts'
+import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { hasFailedToStart } from '../life/outcome.ts'
 import type { Mount } from '../snapshot/mount.ts'
@@ -107,6 +109,12 @@ function explainState(task: Task, context: TaskContext): StateExplanation {
     default:
       return assertNever(task.state)
   }
+}
+
+/** Swarm reports no error for a task that it has stopped, also if that took a kill. `''` for any other task. */
+export function explainKillAtStop({ state, exitCode, lostWith, template }: Task): string {
+  if (state !== 'shutdown' || exitCode !== EXIT_SIGKILL || lostWith !== null) return ''
+  return `killed at its stop, usually because it outlasted its grace period of ${formatDuration(template.stopGraceMs)}`
 }
 
 const LEADER_CAUSES = 'a leader that is overloaded or has just changed'

@@ -143,7 +143,8 @@ const VARIABLE_PARTS: readonly (readonly [pattern: RegExp, placeholder: string])
   [/\[[0-9a-f:.]*:[0-9a-f:.]*\](?::\d+)?/gi, '<address>'],
   [/(?<![\w.-])[\w-]+\.(?:\d+|[0-9a-z]{25})\.[0-9a-z]{25}\b/g, '<task>'],
   [/\b[0-9a-z]{25}\b/g, '<id>'],
-  [/\b[0-9a-f]{12,64}\b/gi, '<id>'],
+  // The engine names endpoints and interfaces after IDs: `gateway_3f9c2b7a1d4e`, `veth1a2b3c4`.
+  [/(?<![0-9a-z])(?:[0-9a-f]{12,64}|veth[0-9a-f]{7})\b/gi, '<id>'],
   [/\b\d+(?:\.\d+)?(?:ns|µs|us|ms|s)\b/g, '<duration>'],
   [/\bpid[ :=]+\d+/gi, '<pid>'],
   [/\d{5,}/g, '<number>'],

@@ -9,8 +9,7 @@ import { formatNodeName, type Loss, type NameLookup, type Task } from '../snapsh
 import { groupByCause, identifyCause, toFailureFacts } from './failure-series.ts'
 
 /**
- * Failed tasks with the same cause, or all completed tasks. Times are milliseconds since 1970, by the swarm's
- * clock.
+ * Ended tasks with the same cause. Times are milliseconds since 1970, by the swarm's clock.
  */
 export type EndedTaskGroup = {
   /** Unique among the groups. */
@@ -36,19 +35,11 @@ export type EndedTaskGroup = {
 export function groupFailures(
   tasks: readonly Task[],
   names: Omit<NameLookup, 'serviceById'>,
+  isFailure: (task: Task) => boolean = hasFailedOrWasLost,
 ): readonly EndedTaskGroup[] {
-  return groupByCause(tasks.filter(hasFailedOrWasLost), toFailureFacts, 'whole history').map(group =>
+  return groupByCause(tasks.filter(isFailure), toFailureFacts, 'whole history').map(group =>
     describeGroup(createFailureKey(group[0]), group, names),
   )
-}
-
-/** Puts all completed tasks into one group; `null` if there are none. */
-export function groupCompletedTasks(
-  tasks: readonly Task[],
-  names: Omit<NameLookup, 'serviceById'>,
-): EndedTaskGroup | null {
-  const ended = tasks.filter(task => task.state === 'complete')
-  return ended.length === 0 ? null : describeGroup('complete', ended, names)
 }
 
 /** Failures with the same key belong to one group. */

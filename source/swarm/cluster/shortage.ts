@@ -109,7 +109,7 @@ export function formatShortageCause(
 const joinCauses = (...causes: readonly string[]): string => [...new Set(causes)].filter(Boolean).join(', and ')
 
 /** Why a slot has lost its task, if the node of that task is the reason. Otherwise `''`. */
-function explainLoss(slot: Slot, cluster: NodeIndex): string {
+export function explainLoss(slot: Slot, cluster: NodeIndex): string {
   const [task, old] = slot.tasks
   const condition = judgeSlot(slot)
   if (task && condition === 'ended' && !isTerminal(task.state)) return explainEndByNode(task, cluster)

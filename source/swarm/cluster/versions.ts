@@ -13,7 +13,7 @@ import { hasCrashed, hasEndedBadly } from './service-kind.ts'
 import { isFalseStart } from './slot-home.ts'
 import { findProofMs, lifetimeOf, PROVING_RUN, UPDATE_PROOF } from './stability.ts'
 import { hasProbablyFailedHealthCheck } from './task-end.ts'
-import { createWantedFilter, haveSameTasks, listKnownTasks, readPreviousVersion } from './task-version.ts'
+import { createWantedFilter, haveSameTasks, isOnlyForced, listKnownTasks, readPreviousVersion } from './task-version.ts'
 import { hasUnfinishedUpdate } from './update-progress.ts'
 
 /** Whether a rollback leads to another version than the present one, and not to one that was rolled back. */
@@ -22,6 +22,9 @@ export const hasVersionToReturnTo = (service: Service): boolean => !wasRolledBac
 /** Whether the previous spec has other tasks. After a rollback, Swarm keeps that spec only if a user has requested it. */
 export const hasOtherVersion = (service: Service): boolean =>
   service.hasPreviousSpec && !haveSameTasks(readPreviousVersion(service), service)
+
+/** Whether the last change has given the tasks other settings. A scale and a force update have not. */
+export const isDeploy = (service: Service): boolean => hasOtherVersion(service) && !isOnlyForced(service)
 
 export const wasRolledBack = ({ update }: Service): boolean => update?.state.startsWith('rollback') ?? false
 

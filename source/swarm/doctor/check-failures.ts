@@ -6,7 +6,7 @@ import { type FailingSlot, findCrashLoops, findRecoveredSlots } from '../cluster
 import { findCurrentTask } from '../cluster/slot-task.ts'
 import { JUST_FAILED_MS } from '../cluster/stability.ts'
 import { describeTaskEnd, formatFailureReason, shortenPullError, type TaskEnd } from '../cluster/task-end.ts'
-import { explainError } from '../errors/explain-error.ts'
+import { formatErrorCause } from '../errors/explain-error.ts'
 import { hasFailedToStart } from '../life/outcome.ts'
 import { deletesEndedTasks, hidesCrashLoops } from '../rules/history-limit.ts'
 import { isJob } from '../snapshot/service.ts'
@@ -27,7 +27,7 @@ export const checkFailures = (entry: ClusterService, { snapshot }: Cluster): rea
 /** The cause depends on other objects, so it is not cached with the service. */
 export function addLoopCause(result: CheckResult, cluster: Cluster, { networks }: DiagnosisContext): CheckResult {
   if (result.kind !== 'crash-loop') return result
-  return { ...result, cause: explainError(result.task, cluster, networks.length === 0 ? null : networks).cause }
+  return { ...result, cause: formatErrorCause(result.task, cluster, networks.length === 0 ? null : networks) }
 }
 
 /** Old failures stay in the slots for days, and each reading checks them. */

@@ -10,7 +10,7 @@ import { evaluatePlacement, explainMissingNodes, hasNoNode } from '../cluster/pl
 import { findProblemSlots, formatShortage, formatShortageCause, isLeftEnded } from '../cluster/shortage.ts'
 import { judgeSlot } from '../cluster/slot-condition.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
-import { explainError } from '../errors/explain-error.ts'
+import { formatErrorCause } from '../errors/explain-error.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import { checkFailures } from './check-failures.ts'
 import { type CheckResult, type Explanations, type FindingOf, groupIntoFinding, rateShortage } from './finding.ts'
@@ -90,7 +90,7 @@ function findStuckTasks(service: ClusterService, cluster: Cluster): readonly Che
         spec: service.service,
         task: first.liveTask,
         node: nodes.size === 1 ? formatNodeName(first.downReason.nodeId, cluster) : 'its node',
-        cause: explainError(first.liveTask, cluster).cause,
+        cause: formatErrorCause(first.liveTask, cluster),
       },
     )
   })
@@ -116,7 +116,7 @@ function findBelowTarget(entry: ClusterService, cluster: Cluster, isExplained: b
       serviceKind: kind,
       cause: formatShortageCause(ended.length > 0 ? { service, slots: ended } : entry, cluster),
       lastTask,
-      lastCause: lastTask === null ? '' : explainError(lastTask, cluster).cause,
+      lastCause: lastTask === null ? '' : formatErrorCause(lastTask, cluster),
       hasTaskOnDownNode: down.some(({ downReason }) => downReason?.kind === 'on-down-node'),
       spec: service,
     },

@@ -7,7 +7,7 @@ import { findLastingBlocks, formatStuckTask } from '../cluster/shortage.ts'
 import { judgePauseOutlook } from '../cluster/update-condition.ts'
 import { explainStoppedUpdate, findTaskThatStoppedUpdate } from '../cluster/update-progress.ts'
 import { findStalledUpdate, formatStalledUpdate, type StalledUpdate } from '../cluster/updates.ts'
-import { explainError } from '../errors/explain-error.ts'
+import { formatErrorCause } from '../errors/explain-error.ts'
 import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
 import { serviceSubject, slotSubject } from './subject.ts'
 
@@ -70,7 +70,7 @@ function reportBlockedUpdate(entry: ClusterService, cluster: Cluster): readonly 
       severity: 'degraded',
       service: service.name,
       cause: stuckCause ?? findPendingCause(task, cluster) ?? task.error,
-      ...(stuckCause !== null && { stuck: { task, cause: explainError(task, cluster).cause } }),
+      ...(stuckCause !== null && { stuck: { task, cause: formatErrorCause(task, cluster) } }),
     },
   )
 }

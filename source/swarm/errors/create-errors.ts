@@ -35,7 +35,8 @@ export const CREATE: ErrorStep = {
       sentence: /^range of CPUs is from 0\.01 to \S+ as there are only (\d+) CPUs/i,
       isRuledOut: ({ task }, cpus) => task.limit.nanoCpus <= Number(cpus) * 1e9,
       cause: ({ task, node }, cpus) =>
-        `Its limit is ${formatCores(task.limit.nanoCpus)} CPUs, and ${node} has only ${cpus}. The scheduler ignores limits`,
+        `Its limit is ${formatCores(task.limit.nanoCpus)} CPUs, and ${node} has only ${cpus}`,
+      guess: () => 'The scheduler ignores limits',
       fixes: (failure, cpus) =>
         hasOtherLimit(failure, 'nanoCpus')
           ? [LIMIT_CHANGED]

@@ -36,6 +36,7 @@ export const RUN: ErrorStep = {
       // The engine kills an unhealthy container that ignores the stop signal, so this row wins over the code 137.
       sentence: UNHEALTHY_ERROR,
       cause: explainFailedCheck,
+      brief: summariseFailedCheck,
       fixes: ({ task, node, service }) => [
         inspectHealthCheck(task, node),
         ...(wasStarting(task) ? extendStartPeriod(task, service) : []),
@@ -46,13 +47,15 @@ export const RUN: ErrorStep = {
       sentence: /^$/,
       isRuledOut: ({ task }) => task.state !== 'complete' || task.containerEnd?.failedCheck == null,
       cause: explainFailedCheck,
+      brief: summariseFailedCheck,
       fixes: () => [],
     },
     {
       // An engine can miss the kernel's notice: moby/moby#38352.
       sentence: KILLED_ERROR,
       isRuledOut: ({ task }) => task.containerEnd?.isOutOfMemory !== false,
-      cause: ({ node }) => `It was killed, and ${node} reports no lack of memory. Usually a user or a program did that`,
+      cause: ({ node }) => `It was killed, and ${node} reports no lack of memory`,
+      guess: () => 'Usually a user or a program did that',
       fixes: ({ node }) => [
         runOnNode('look', node, 'check whether the kernel killed it', 'journalctl --dmesg --lines 50'),
       ],
@@ -151,6 +154,12 @@ function explainFailedCheck({ task }: Failure): string {
   return wasStarting(task)
     ? `It never became healthy in ${formatAllowedTime(task.template.healthCheck)} that its health check allows`
     : 'Its health check failed, so the engine stopped it'
+}
+
+function summariseFailedCheck({ task }: Failure): string {
+  return wasStarting(task)
+    ? `never healthy in ${formatAllowedTime(task.template.healthCheck)} that its check allows`
+    : 'stopped by its health check'
 }
 
 /** Only the engine of the task's node has the results of its health check. */

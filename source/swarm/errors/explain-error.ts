@@ -1,4 +1,5 @@
 import { formatNames } from '../../basics/name-lists.ts'
+import { continueSentence, joinSentences } from '../../basics/text.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { findCurrentTask } from '../cluster/slot-task.ts'
 import { isSameVersion } from '../cluster/task-version.ts'
@@ -13,10 +14,14 @@ import { NETWORK } from './network-errors.ts'
 import { PULL } from './pull-errors.ts'
 import { START } from './start-errors.ts'
 
-/** `step`: `null` if the error names none. `cause`: without a full stop; `''` if it is unknown. Untrusted text. */
+/** The texts are untrusted, have no full stop, and are `''` if the cause is unknown. */
 type ErrorExplanation = {
+  /** `null` if the error names none. */
   readonly step: ErrorStep['name'] | null
   readonly cause: string
+  readonly guess: string
+  /** The cause as a clause that can follow a colon. */
+  readonly brief: string
   readonly fixes: readonly Fix[]
 }
 
@@ -38,11 +43,21 @@ export function explainError(
     const rows = step === named ? [...step.errors, ...(step.details ?? [])] : step.errors
     for (const row of rows) {
       const words = matchRow(row, error, failure)
-      if (words !== null)
-        return { step: step.name, cause: row.cause(failure, ...words), fixes: row.fixes(failure, ...words) }
+      if (words === null) continue
+      const cause = row.cause(failure, ...words)
+      const guess = row.guess?.(failure, ...words) ?? ''
+      const brief = continueSentence(row.brief?.(failure, ...words) ?? cause)
+      return { step: step.name, cause, guess, brief, fixes: row.fixes(failure, ...words) }
     }
   }
-  return { step: named?.name ?? null, cause: '', fixes: hasFailedToStart(task) ? [readEngineLog(failure.node)] : [] }
+  const fixes = hasFailedToStart(task) ? [readEngineLog(failure.node)] : []
+  return { step: named?.name ?? null, cause: '', guess: '', brief: '', fixes }
+}
+
+/** The cause of a task's error with its guess; `''` if it is unknown. Untrusted text. */
+export function formatErrorCause(task: Task, cluster: Cluster, networks: Failure['networks'] = null): string {
+  const { cause, guess } = explainError(task, cluster, networks)
+  return joinSentences(cause, guess)
 }
 
 /** An error can name two steps: runc fails to start a container because a mount fails. The inner step comes first. */

@@ -24,8 +24,12 @@ export type KnownError = {
   readonly sentence: RegExp
   /** A fact that contradicts the cause. The row then does not match. */
   readonly isRuledOut?: (failure: Failure, ...words: string[]) => boolean
-  /** No more than the sentence and the facts prove. A guess says so: "usually", "probably". */
+  /** One sentence, with no more than the error and the facts prove. A guess says so: "usually", "probably". */
   readonly cause: (failure: Failure, ...words: string[]) => string
+  /** The sentences after the cause: what may be behind it, or the evidence for that. May be `''`. */
+  readonly guess?: (failure: Failure, ...words: string[]) => string
+  /** Replaces the cause in the list of problems, where only one clause fits. */
+  readonly brief?: (failure: Failure, ...words: string[]) => string
   readonly fixes: (failure: Failure, ...words: string[]) => readonly Fix[]
 }
 
@@ -59,6 +63,10 @@ export type Fix = {
   readonly replicas?: number
   readonly change?: 'keeps-tasks' | 'replaces-reference' | 'restarts-engine' | 'prunes-images'
 }
+
+/** Evidence that the cause is on the task's node; `''` without it. */
+export const formatWorkingNodes = ({ workingNodes }: Failure): string =>
+  workingNodes && `The same version runs on ${workingNodes}`
 
 export const advise = (effect: AdviceEffect, instruction: string): Fix => ({ effect, instruction })
 

@@ -20,8 +20,9 @@ export const LOCKED_OUT: KnownError = {
     if (lockout === null) return ''
     const { holder, mount } = lockout
     const data = `${mount.type === 'bind' ? 'path' : 'volume'} ${formatMountName(mount)}`
-    return `It uses the same ${data} as ${holder.name} on ${failure.node}. The program may allow only one user`
+    return `It uses the same ${data} as ${holder.name} on ${failure.node}`
   },
+  guess: () => 'The program may allow only one user',
   fixes: failure => {
     const replicas = findLockout(failure)?.replicas
     if (replicas == null) return []

@@ -30,8 +30,8 @@ export const LOG_DRIVER: ErrorStep = {
     DISK_FULL,
     {
       sentence: /\blookup ([^\s:]+)(?: on |: )/,
-      cause: ({ node }, host) =>
-        `The log driver on ${node} can't resolve ${host}${host.includes('.') ? '' : '. It does not see the names of services'}`,
+      cause: ({ node }, host) => `The log driver on ${node} can't resolve ${host}`,
+      guess: (_, host) => (host.includes('.') ? '' : 'It does not see the names of services'),
       fixes: ({ node }) => [
         advise('other', `Give the log driver an address that ${node} itself can resolve and reach`),
       ],

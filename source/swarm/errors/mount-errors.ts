@@ -4,7 +4,16 @@ import { readPreviousVersion } from '../cluster/task-version.ts'
 import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
 import { findOldVolume, type OldVolume } from '../cluster/volume-options.ts'
 import type { Service } from '../snapshot/service.ts'
-import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, PLUGIN_MISSING, runOnNode } from './known-error.ts'
+import {
+  advise,
+  DISK_FULL,
+  type ErrorStep,
+  type Failure,
+  type Fix,
+  formatWorkingNodes,
+  PLUGIN_MISSING,
+  runOnNode,
+} from './known-error.ts'
 
 /**
  * Volumes, bind mounts, secrets and configs. An engine mounts a volume when it creates the container if it copies files
@@ -20,6 +29,7 @@ export const MOUNT: ErrorStep = {
     {
       sentence: /(?:bind source path does not exist|invalid bind mount source, source path not found): (.+)/,
       cause: explainMissingPath,
+      guess: formatWorkingNodes,
       fixes: providePath,
     },
     {
@@ -67,8 +77,9 @@ export const MOUNT: ErrorStep = {
       fixes: () => [advise('other', 'Give a volume of the local driver the options type, o and device')],
     },
     {
-      sentence: /VolumeDriver\.(Create|Mount): /,
+      sentence: /VolumeDriver\.(Create|Mount): (.*)/,
       cause: ({ node }, call) => `The volume plugin on ${node} could not ${call.toLowerCase()} the volume`,
+      brief: ({ node }, _, message) => `The volume plugin on ${node} reports: ${message}`,
       fixes: () => [advise('other', 'Follow the message of the plugin, at the end of the error')],
     },
     {
@@ -109,7 +120,8 @@ export const MOUNT: ErrorStep = {
     {
       sentence:
         /local volume: mount .*: (?:connection refused|connection timed out|no route to host|network is unreachable)$/,
-      cause: failure => `${failure.node} can't reach ${nameFileServer(failure)}${formatWorkingNodes(failure)}`,
+      cause: failure => `${failure.node} can't reach ${nameFileServer(failure)}`,
+      guess: formatWorkingNodes,
       fixes: ({ node }) => [
         advise('look', `Check that the server runs, and that ${node} can reach its port: 2049 for NFS, 445 for SMB`),
         changeVolumeOptions(node),
@@ -126,7 +138,8 @@ export const MOUNT: ErrorStep = {
     },
     {
       sentence: /local volume: mount (?:[^\s/]*:\/|\/\/).*: permission denied$/,
-      cause: failure => `${failure.node} was refused by ${nameFileServer(failure)}${formatWorkingNodes(failure)}`,
+      cause: failure => `${failure.node} was refused by ${nameFileServer(failure)}`,
+      guess: formatWorkingNodes,
       fixes: ({ node }) => [
         advise('other', `Export the share to ${node}, or correct the login`),
         changeVolumeOptions(node),
@@ -143,6 +156,7 @@ export const MOUNT: ErrorStep = {
     {
       sentence: /local volume: mount (\/[^:]*):.*: no such file or directory$/,
       cause: explainMissingPath,
+      guess: formatWorkingNodes,
       fixes: providePath,
     },
     {
@@ -171,11 +185,8 @@ function explainOldVolume(failure: Failure): string {
   return `${failure.node} keeps the old options of the volume ${old?.name}: the service no longer has ${old?.value}`
 }
 
-const formatWorkingNodes = ({ workingNodes }: Failure): string =>
-  workingNodes && `. The same version runs on ${workingNodes}`
-
-function explainMissingPath(failure: Failure, path: string): string {
-  return `${path} does not exist on ${failure.node}${formatWorkingNodes(failure)}`
+function explainMissingPath({ node }: Failure, path: string): string {
+  return `${path} does not exist on ${node}`
 }
 
 /**

@@ -29,8 +29,8 @@ export const NETWORK: ErrorStep = {
     {
       sentence: /^node is missing network attachments/,
       isRuledOut: hasFreeAddresses,
-      cause: ({ node }) =>
-        `${node} got no address in a network of the service. Usually the network is full: each node needs an address too`,
+      cause: ({ node }) => `${node} got no address in a network of the service`,
+      guess: () => 'Usually the network is full: each node needs an address too',
       fixes: () => [advise('other', 'If a network is full, scale down services that are not needed')],
     },
     {
@@ -169,8 +169,8 @@ export const NETWORK: ErrorStep = {
     },
     {
       sentence: /No chain\/target\/match by that name/,
-      cause: ({ node }) =>
-        `iptables on ${node} refused a rule. Usually a firewall has deleted Docker's chains, or a module is missing`,
+      cause: ({ node }) => `iptables on ${node} refused a rule`,
+      guess: () => "Usually a firewall has deleted Docker's chains, or a module is missing",
       fixes: ({ node }) => [restartEngine(node)],
     },
   ],

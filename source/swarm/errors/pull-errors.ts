@@ -1,12 +1,21 @@
 import { formatNames } from '../../basics/name-lists.ts'
-import { capitalise, capitaliseFirstLetter } from '../../basics/text.ts'
+import { capitalise, capitaliseFirstLetter, joinSentences } from '../../basics/text.ts'
 import { formatSystemConstraint, listSystems, listUsedSystems, mayChangeSystem } from '../cluster/operating-systems.ts'
 import { findAllowedNodes } from '../cluster/placement.ts'
 import { findRejectingNodes } from '../cluster/replacement.ts'
 import { removeDigest, repositoryOf } from '../rules/images.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import type { KnownError } from './known-error.ts'
-import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, fixWithFlags, runOnNode } from './known-error.ts'
+import {
+  advise,
+  DISK_FULL,
+  type ErrorStep,
+  type Failure,
+  type Fix,
+  fixWithFlags,
+  formatWorkingNodes,
+  runOnNode,
+} from './known-error.ts'
 
 /**
  * The errors of a failed pull, with their causes and fixes. The first row that matches and is not ruled out wins.
@@ -32,12 +41,15 @@ export const PULL: ErrorStep = {
       sentence: /^No such image|no matching manifest for |image operating system "\w+" cannot be used/,
       isRuledOut: failure => guessImageSystem(failure) === null,
       cause: failure =>
-        `${failure.node} runs ${capitalise(findNodeSystem(failure))}, and the image is probably only for ${capitalise(guessImageSystem(failure) ?? '')}. The service has no list of platforms, so Swarm uses any node`,
+        `${failure.node} runs ${capitalise(findNodeSystem(failure))}, and the image is probably only for ${capitalise(guessImageSystem(failure) ?? '')}`,
+      guess: () => 'The service has no list of platforms, so Swarm uses any node',
       fixes: failure => [keepOnSystem(guessImageSystem(failure) ?? ''), pullByHand(failure)],
     },
     withPrunedBuildHint({
       sentence: /^No such image/,
-      cause: failure => `${failure.node} could not pull the image. ${guessPullFailure(failure)}`,
+      cause: failure => `${failure.node} could not pull the image`,
+      guess: guessPullFailure,
+      brief: guessPullFailure,
       fixes: failure => [
         pullByHand(failure),
         ...(isOnlyTagNew(failure) ? [CORRECT_TAG] : sendLogin(failure)),
@@ -96,7 +108,8 @@ export const PULL: ErrorStep = {
     DISK_FULL,
     {
       sentence: /\bunauthorized(?:: |$)|: denied(?:: |$)|authentication required|401 Unauthorized|403 Forbidden/,
-      cause: ({ node }) => `The registry or its proxy refused ${node}. Usually the login is missing or has expired`,
+      cause: ({ node }) => `The registry or its proxy refused ${node}`,
+      guess: () => 'Usually the login is missing or has expired',
       fixes: sendLogin,
     },
     {
@@ -132,8 +145,8 @@ export const PULL: ErrorStep = {
     {
       sentence:
         /connection refused|no route to host|network is unreachable|i\/o timeout|handshake timeout|Client\.Timeout|deadline exceeded/,
-      cause: ({ node, workingNodes }) =>
-        `${node} can't reach the registry or its proxy${workingNodes && `. The same version runs on ${workingNodes}`}`,
+      cause: ({ node }) => `${node} can't reach the registry or its proxy`,
+      guess: formatWorkingNodes,
       fixes: failure => [
         advise('look', `Check the registry, and the firewall of ${failure.node}`),
         pullByHand(failure),
@@ -188,15 +201,18 @@ function replaceDigest(failure: Failure, { isCertain }: { readonly isCertain: bo
 }
 
 /** Extends a row for images that were built on their node and never pushed. After a prune, no pull brings them back. */
-function withPrunedBuildHint({ sentence, cause, fixes }: Omit<KnownError, 'isRuledOut'>): KnownError {
+function withPrunedBuildHint({ sentence, cause, guess, brief = cause, fixes }: KnownError): KnownError {
+  const wasPruned = (failure: Failure): boolean => mayBePrunedBuild(failure) && hasImageRunOnNode(failure)
   return {
     sentence,
-    cause: failure => {
-      if (!mayBePrunedBuild(failure)) return cause(failure)
-      return hasImageRunOnNode(failure)
-        ? `${failure.node} no longer has the image, and could not pull it. If it was built there, a prune has probably deleted it`
-        : `${cause(failure)}. An image that was built there may have been pruned`
+    cause: failure =>
+      wasPruned(failure) ? `${failure.node} no longer has the image, and could not pull it` : cause(failure),
+    guess: failure => {
+      if (wasPruned(failure)) return 'If it was built there, a prune has probably deleted it'
+      const hint = mayBePrunedBuild(failure) ? 'An image that was built there may have been pruned' : ''
+      return joinSentences(guess?.(failure) ?? '', hint)
     },
+    brief: failure => (wasPruned(failure) ? `${failure.node} no longer has the image` : brief(failure)),
     fixes: failure => {
       if (!mayBePrunedBuild(failure)) return fixes(failure)
       const build = advise('other', `If the image was built on ${failure.node}, build or deploy it again`)

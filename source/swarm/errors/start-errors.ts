@@ -1,3 +1,4 @@
+import { joinSentences } from '../../basics/text.ts'
 import { LONG_HOSTNAME } from './create-errors.ts'
 import { raiseMemoryLimit } from './exit-errors.ts'
 import {
@@ -8,6 +9,7 @@ import {
   type Failure,
   type Fix,
   fixWithFlags,
+  formatWorkingNodes,
   readEngineLog,
   runOnNode,
 } from './known-error.ts'
@@ -25,6 +27,7 @@ export const START: ErrorStep = {
     {
       sentence: /unable to find (user|group) (.+): no matching entries/i,
       cause: (failure, kind, name) => blameImage(failure, `The ${kind} ${name} does not exist in the image`),
+      guess: guessOtherBuild,
       fixes: (failure, kind) => correctImage(failure, `Use a numeric ID, or add the ${kind} to the image`),
     },
     {
@@ -67,6 +70,7 @@ export const START: ErrorStep = {
       sentence:
         /exec: \\*"([^"\\]*)\\*": (?:executable file not found|stat .*: no such file)|executable file `([^`]*)` not found/,
       cause: (failure, runc, crun) => blameImage(failure, `The command ${runc || crun} is not in the container`),
+      guess: guessOtherBuild,
       fixes: failure => correctImage(failure, 'Correct the command or the image. A mount can hide the file'),
     },
     {
@@ -74,6 +78,7 @@ export const START: ErrorStep = {
         /exec: \\*"([^"\\]*)\\*": (?:(?:stat [^:]*: )?permission denied|is a directory)|: open executable: (?:Operation not permitted|Permission denied)/,
       cause: (failure, command) =>
         blameImage(failure, `${command || 'The command'} can't be executed by the user of the container`),
+      guess: guessOtherBuild,
       fixes: failure =>
         correctImage(failure, 'Correct the command, or run chmod +x on the file in the image or the mount'),
     },
@@ -84,8 +89,12 @@ export const START: ErrorStep = {
     },
     {
       sentence: /open sysctl \S+ file: reopen fd \d+: permission denied/,
-      cause: ({ node, workingNodes }) =>
-        `runc on ${node} may not set a sysctl. Usually ${node} is an LXC container whose AppArmor profile is older than runc${workingNodes && `. The same version runs on ${workingNodes}`}`,
+      cause: ({ node }) => `runc on ${node} may not set a sysctl`,
+      guess: failure =>
+        joinSentences(
+          `Usually ${failure.node} is an LXC container whose AppArmor profile is older than runc`,
+          formatWorkingNodes(failure),
+        ),
       fixes: ({ node }) => [
         advise('other', `Update LXC, Incus or Proxmox on the host of ${node}; that may stop every node on this host`),
       ],
@@ -138,12 +147,14 @@ export const START: ErrorStep = {
     },
     {
       sentence: /mkdir \/sys\/fs\/cgroup\S*: (?:no space left on device|cannot allocate memory)/,
-      cause: ({ node }) => `The kernel of ${node} can't create more cgroups. This is not about a disk`,
+      cause: ({ node }) => `The kernel of ${node} can't create more cgroups`,
+      guess: () => 'This is not about a disk',
       fixes: ({ node }) => [adviseRestart(`Reboot ${node}`)],
     },
     {
       sentence: /unable to create session key: disk quota exceeded/,
-      cause: ({ node }) => `The kernel of ${node} is at its limit for keys. This is not about a disk`,
+      cause: ({ node }) => `The kernel of ${node} is at its limit for keys`,
+      guess: () => 'This is not about a disk',
       fixes: ({ node }) => [advise('other', `On ${node}, raise kernel.keys.maxkeys and kernel.keys.root_maxkeys`)],
     },
     {
@@ -165,9 +176,12 @@ export const START: ErrorStep = {
 
 /** If the same version runs elsewhere, its settings are right, and the files on this node differ. */
 function blameImage({ node, workingNodes }: Failure, fault: string): string {
-  return workingNodes === ''
-    ? fault
-    : `${fault} on ${node}. The same version runs on ${workingNodes}, so ${node} has another build or other mounted files`
+  return workingNodes === '' ? fault : `${fault} on ${node}`
+}
+
+function guessOtherBuild(failure: Failure): string {
+  const evidence = formatWorkingNodes(failure)
+  return evidence && `${evidence}, so ${failure.node} has another build or other mounted files`
 }
 
 function correctImage({ node, task, workingNodes }: Failure, instruction: string): readonly Fix[] {

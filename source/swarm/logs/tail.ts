@@ -1,23 +1,27 @@
 import { LIMITS } from '../../basics/limits.ts'
 import { createOutputMasker } from '../masking/mask-output.ts'
-import { NO_KNOWN_VALUES } from '../masking/mask-variables.ts'
+import { type KnownValues, NO_KNOWN_VALUES } from '../masking/mask-variables.ts'
 
-/** The end of the log of a task that has ended. Its texts are untrusted, and are never recorded. */
+/** The end of the log of a task. Its texts are untrusted, and are never recorded. */
 export type LogTail = {
-  /** Oldest first, without blank lines, colours and passwords. */
+  /** Oldest first, without blank lines, colours, passwords and values of variables. */
   readonly lines: readonly string[]
   /** The engine's message about a log that it could not read; `''` if there is none. */
   readonly missingLogs: string
 }
 
 /** The lines are masked together, because a password that one line reveals may stand alone in another. */
-export function createLogTail(texts: readonly string[], missingLogs: string): LogTail {
+export function createLogTail(
+  texts: readonly string[],
+  missingLogs: string,
+  known: KnownValues = NO_KNOWN_VALUES,
+): LogTail {
   const { lines: maxLines, lineLength } = LIMITS.logTail
   // The margin keeps a password whole that begins before the cut.
   const output = texts.slice(-maxLines).map(text => text.slice(0, 2 * lineLength))
   const lines = createOutputMasker(
     [],
-    NO_KNOWN_VALUES,
+    known,
   )(output.join('\n'))
     .split('\n')
     .map(line => line.replaceAll('\t', '  ').slice(0, lineLength).trimEnd())

@@ -9,6 +9,8 @@ import { type HealthCheck, readServiceSettings } from './service-settings.ts'
 
 /** The spec of a task, or the template of a service, as far as the life of a task depends on it. */
 export type TaskTemplate = {
+  /** As the engine has sent it, with the values of variables: never show or store it unmasked. */
+  readonly spec: ApiTaskSpec
   /**
    * Equal for specs that differ at most in their placement, because Swarm keeps the tasks that a new placement allows.
    * It is a hash of secret values too: never show or store it.
@@ -63,6 +65,7 @@ function createTemplate(spec: ApiTaskSpec): TaskTemplate {
   const { Secrets, Configs, Mounts } = asObject(spec.ContainerSpec)
   const condition = asText(asObject(spec.RestartPolicy).Condition) || 'any'
   return {
+    spec,
     version: hashSettings(rest),
     unforcedVersion: hashSettings({ ...rest, ForceUpdate: 0 }),
     placement: hashSettings(Placement),

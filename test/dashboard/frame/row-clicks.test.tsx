@@ -95,9 +95,9 @@ test('in the history, the lanes are rows, but the legend, the time axis and the 
 test('in the explanation of a slot, each row of a fact selects it', () => {
   const screen = { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '3' } } as const
   const click = clicksOn(stateOn(screen, { ...SIZE, rows: 44, reading: troubledReading }))
-  assert.equal(click(/ now +\S/), 'now')
-  assert.equal(click(/ error +\S/, 1), 'error')
-  assert.notEqual(click(/ error +\S/, 2), 'error')
+  assert.equal(click(/ problem +\S/), 'problem problem')
+  assert.equal(click(/ cause +\S/, 1), 'cause cause')
+  assert.notEqual(click(/ may fit +\S/), 'cause cause')
 })
 
 test('a list that leaves the screen has no clickable rows', () => {

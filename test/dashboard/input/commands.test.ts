@@ -96,7 +96,7 @@ const REFUSALS: readonly (readonly [line: string, notice: string | RegExp])[] = 
   ['svc shop', '"shop" matches shop_api, shop_db: type more'],
   ['svc pong', 'There is no service "pong": did you mean "ping"?'],
   ['inspect nothing', 'There is no object "nothing"'],
-  ['why nothing', 'There is no service or task "nothing"'],
+  ['why nothing', 'There is no service, task or node "nothing"'],
   ['overview x', ':overview takes no arguments'],
   ['theme', ':theme needs an argument (colour theme)'],
   ['theme loud', 'There is no theme "loud": use safe, dark, light, high-contrast'],

@@ -30,9 +30,9 @@ test('without a leader, tasks are last known, and unknown on a machine that is o
     return slots.find(({ liveTask }) => cluster?.nodeById.get(liveTask?.nodeId ?? '')?.name === name)?.name ?? ''
   }
   await program.enter(`:why ${slotOn('node3')}`)
-  assert.match(program.screen(), /now +Unknown: node3 has stopped\. web\.\d was running there at \d\d:\d\d:\d\d/)
+  assert.match(program.screen(), /state +Unknown: node3 has stopped\. web\.\d was running there at \d\d:\d\d:\d\d/)
   await program.enter(`:why ${slotOn('node4')}`)
-  assert.match(program.screen(), /now +\w+\.\d was running on node4 at \d\d:\d\d:\d\d\. There is no newer data/)
+  assert.match(program.screen(), /state +\w+\.\d was running on node4 at \d\d:\d\d:\d\d\. There is no newer data/)
   assert.match(program.screen(), /\d of \d were running/)
   await program.press('t')
   assert.match(program.screen(), /Was running on node4/)

@@ -56,7 +56,7 @@ type CaseWithData = Exclude<keyof typeof REPORTED_SWARMS, 'expired-certificate' 
 
 const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
   'moved-network': [
-    /^closet 60 min\+ node is down: heartbeat failure$/,
+    /^closet 60 min\+ node is down$/,
     /^office 60 min\+ answers, but is listed as Down: its address changed fr…$/,
     /^web 2 h (closet and office are down|no suitable node \(2 nodes not available)/,
   ],
@@ -74,16 +74,16 @@ const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
   ],
   'ghost-tasks': [],
   'slow-and-old': [
-    /^auth 25 s\+ No such image: reg.lan:5000\/auth:7, 2 failures$/,
+    /^auth 25 s\+ can't pull reg.lan:5000\/auth:7: usually the name or tag/,
     /^shop 60 min update stalled at 1\/4/,
   ],
   'still-update': [/^shop 60 min update stalled at 1\/4: Swarm replaces no further task$/],
-  'global-on-dead-node': [/^dead 60 min\+ node is down: heartbeat failure$/],
-  'cloud-names': [/^ip-10-20-130-12 60 min\+ node is down$/],
+  'global-on-dead-node': [/^dead 60 min\+ node is down$/],
+  'cloud-names': [/^ip-10-20-130-12\S* 60 min\+ node is down$/],
   'manager-at-new-address': [/^m3 2 min\+ unreachable: its address is 10.0.0.53, but the others use 10.0.0.3:2377$/],
   'swarm-error-on-worker': [
     /^w1 30 s\+ rejects tasks on overlay/,
-    /^agent 30 s\+ cannot create a swarm scoped network/,
+    /^agent 30 s\+ can't start: the swarm part of the engine on w1 has probably stopped/,
   ],
   'stuck-promotion': [/^m3 60 min\+ manager is down$/, /^w1 60 min\+ promoted, but has not joined the managers/],
   'data-on-nodes': [/^paused 60 min update paused: a new task failed$/],
@@ -106,24 +106,21 @@ for (const [name, expected] of Object.entries(MOCK_PROBLEMS)) {
 }
 
 for (const [scenario, seconds, expected] of [
-  ['quiet-day', 7, [/^mailer \d s task: non-zero exit \(1\)$/]],
+  ['quiet-day', 7, [/^mailer \d s crashed: error: smtp\.example\.com closed the connection$/]],
   ['lost-leader', 15, [/^managers \d s no leader: node1 is off$/]],
-  ['lost-leader', 60, [/^node1 \d+ s manager is down: heartbeat failure/]],
+  ['lost-leader', 60, [/^node1 \d+ s manager is down$/]],
   ['lost-quorum', 20, [/^node2 \d s manager is down/]],
   [
     'crash-loop',
     150,
-    [
-      /^backup 2 min not restarted: task: non-zero exit \(2\), 4 failures$/,
-      /^importer 2 min task: non-zero exit \(1\), \d\d failures$/,
-    ],
+    [/^backup 2 min not restarted: exit code 2$/, /^importer 2 min keeps crashing: error: column "sku" of relation/],
   ],
   [
     'stuck-update',
     90,
     [
-      /^api \d+ s rolled back: api.\d failed on node\d: task: non-zero exit \(…$/,
-      /^web 8\d s update paused; No such image: shop\/web:2.0, \d\d failures$/,
+      /^api \d+ s rolled back from api:5\.0: fatal: no configuration value for API_REGION$/,
+      /^web 8\d s update paused; can't pull shop\/web:2.0: usually the tag is wrong/,
     ],
   ],
   [

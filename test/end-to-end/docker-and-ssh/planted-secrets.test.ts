@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { drawFrame } from '../../../source/demo/draw-frame.tsx'
 import { redactState } from '../../../source/demo/redact-state.ts'
+import { DEFAULT_BEHAVIOUR } from '../../../source/simulator/state/images.ts'
 import { onSockets, swarmtop } from '../../helpers/built-program.ts'
 import { dockerClis } from '../../helpers/docker-cli/docker-clis.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
@@ -89,6 +90,9 @@ function createSpec(version: number) {
 
 /** The service has version 2, and version 1 as its previous spec. */
 function plantService(swarm) {
+  // The program prints the value of its variable, in a line that is only for the live screen.
+  const lastLines = ['2> FATAL: planted2logline rejects planted2variable']
+  swarm.simulator.world.images['vault:1'] = { ...DEFAULT_BEHAVIOUR, lastLines }
   swarm.call('POST', '/networks/create', { Name: 'back', Driver: 'overlay' })
   swarm.create(createSpec(1))
   swarm.changeService('shop_vault', () => createSpec(2))
@@ -132,7 +136,7 @@ describe('a secret in each field of a service', {
     const look = async (where: string, expected: RegExp): Promise<string> => {
       const screen = dashboard.screen()
       assert.match(screen, expected, `${where}:\n${screen}`)
-      assertOnly([...EVERYWHERE, ...ONLY_ON_SCREEN], screen, where)
+      assertOnly([...EVERYWHERE, ...ONLY_ON_SCREEN, 'logline'], screen, where)
       assertOnly(EVERYWHERE, await drawFrame(redactState(dashboard.state())), `the cast of ${where}`)
       return screen
     }
@@ -161,6 +165,10 @@ describe('a secret in each field of a service', {
     ]) {
       await dashboard.enter(`:${command}`)
       await look(command, /shop/)
+    }
+    for (const command of ['overview', 'why shop_vault']) {
+      await dashboard.enter(`:${command}`)
+      await look(command, /FATAL: planted2logline rejects •••/)
     }
     await dashboard.enter(':services shop_vault')
     const pages = []
@@ -251,7 +259,7 @@ describe('a secret in each field of a service', {
 
     const [recording, cast] = [join(folder, 'night.jsonl'), join(folder, 'night.cast')]
     const terminal = swarmtop([...host, '--record', recording, '--cast', cast], { rows: 200 }).open(t)
-    await terminal.waitForScreen(/shop_vault/)
+    await terminal.waitForScreen(/planted2logline rejects •••/)
     terminal.type(':inspect shop_vault\r')
     await terminal.waitForScreen(/--maxmemory/)
     terminal.type('v')

@@ -192,7 +192,7 @@ describe('a deploy with a constraint and a crashing image', () => {
     assertFirstCommand(found, ROLLBACK)
     assert.match(found.doctor, /^Roll back first, if .* Warning: app may start empty on another node/)
     assert.doesNotMatch(found.doctor, /First limit/)
-    assert.match(found.doctor, /^Or resume it .*No rollback afterwards/m)
+    assert.match(found.doctor, /^Or resume the update .*No rollback afterwards/m)
   })
 })
 

@@ -1,5 +1,5 @@
 /* Judges whether a failing service has a way on, in the doctor and on the why page. The simulator's world says what fails. */
-import { adviceFacts } from '../../../source/dashboard/screens/slot/advice.ts'
+import { listSlotFixes } from '../../../source/dashboard/screens/slot/fixes.ts'
 import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
 import { diagnoseWithMaintenance } from '../../../source/operations/remedies/judge-cluster.ts'
 import { isDiagnostic } from '../../../source/operations/remedies/remedy.ts'
@@ -27,8 +27,8 @@ function readPage(cluster, name, key) {
   const slot = service.slots.find(one => one.key === key)
   const tasks = slot.tasks.map(task => ({ task, removedAt: null, nodeLostAt: null }))
   const now = cluster.snapshot.takenAt
-  const facts = adviceFacts({ service, slot, tasks, cluster, now, networks: null, containers: NO_CONTAINER_ENDS })
-  return facts.map(({ command = '' }) => command)
+  const fixes = listSlotFixes({ service, slot, tasks, cluster, now, networks: null, containers: NO_CONTAINER_ENDS })
+  return fixes.map(({ command }) => command)
 }
 
 /** Like `readPage`, for each problem of the service in the doctor. */

@@ -90,7 +90,7 @@ describe('a broken hotfix for a version that has worked, and then crashed', () =
       assert.match(look(seen).page, IF_CAUSE)
       assertFirstCommand(look(seen), ROLLBACK)
       assert.deepEqual(confirm(seen, rollBack(seen)).notes, [])
-      assert.match(look(seen.pass(60, 4)).doctor, /Or resume it .*No rollback afterwards/)
+      assert.match(look(seen.pass(60, 4)).doctor, /Or resume the update .*No rollback afterwards/)
       assertFirstCommand(look(fresh(t, seen)), ROLLBACK)
       applyCommand(seen.swarm, ROLLBACK)
       assert.equal(seen.pass(400, 100).status().code, 0)

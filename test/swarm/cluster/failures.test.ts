@@ -84,6 +84,8 @@ const ERRORS: readonly (readonly [one: string, other: string, areEqual: boolean]
   [`network ${ID} not found`, `network ${ID.slice(1)}2 not found`, true],
   [`image sha256:${HEX} is gone`, `image sha256:${HEX.slice(1)} is gone`, true],
   [`container ${HEX.slice(0, 12)} died`, `container ${HEX.slice(4, 16)} died`, true],
+  [`endpoint gateway_${HEX.slice(0, 12)}: in use`, `endpoint gateway_${HEX.slice(4, 16)}: in use`, true],
+  ['host (veth1a2b3c4) failed', 'host (veth5d6e7f8) failed', true],
   ['dial tcp 10.0.0.1:5432: refused', 'dial tcp 10.0.0.22:5432: refused', true],
   ['dial tcp [fd00::1]:5432: refused', 'dial tcp [fd00::2]:5432: refused', true],
   ['port 30001 is in use', 'port 30002 is in use', true],

@@ -57,8 +57,9 @@ describe('a service that runs on another node than its data', () => {
     } as const
     const reading = readingOf({ node5: down, tasks: [left, moved] })
     const lines = listFactLines(slotFacts(stateOf({ reading, view })))
-    assert.deepEqual(lines.slice(2, 7), [
-      'data: db runs on node4, its volume dbdata stayed on node5',
+    assert.deepEqual(lines.slice(2, 8), [
+      'cause: db runs on node4, its volume dbdata stayed on node5',
+      'log: Reading the last lines…',
       'fix: Start node5',
       ': Then limit db to node5; it leaves what it has written on node4',
       ': ▲ db is down for a moment: its only running task stops first',

@@ -102,8 +102,8 @@ for (const [name, rejectedOn, ranOn, constraints, system] of [
         ...(ranOn ? [apiTask({ service: 'web', slot: 1, node: ranOn, state: 'shutdown' })] : []),
       ],
     })
-    const { cause, fixes } = explainError(cluster.services[0].slots[0].tasks[0], cluster)
-    assert.equal(cause.includes('no list of platforms'), system !== undefined, cause)
+    const { guess, fixes } = explainError(cluster.services[0].slots[0].tasks[0], cluster)
+    assert.equal(guess.includes('no list of platforms'), system !== undefined, guess)
     assert.deepEqual(fixes[0].flags, system && ['--constraint-add', `node.platform.os==${system}`])
   })
 
@@ -114,5 +114,5 @@ test('an image that Linux nodes lack too is not explained by the operating syste
     services: [apiService({ name: 'web' })],
     tasks: [apiTask({ ...rejected, node: 'win1', createdAgoMs: 5000 }), apiTask({ ...rejected, node: 'm1' })],
   })
-  assert.match(explainError(cluster.services[0].slots[0].tasks[0], cluster).cause, /name or tag is wrong/)
+  assert.match(explainError(cluster.services[0].slots[0].tasks[0], cluster).guess, /name or tag is wrong/)
 })

@@ -144,7 +144,7 @@ describe('a task too many', () => {
       task({ slot: 2, node: 'w1' }),
       task({ slot: 2, node: 'w2', createdAgoMs: 5 * MINUTE_MS }),
     ]
-    assert.match(screenOf(readingWith(tasks, { replicas: 2 }), 'w'), /extra task +mailer\.2 has 2 running tasks/)
+    assert.match(screenOf(readingWith(tasks, { replicas: 2 }), 'w'), /problem +▲ mailer\.2 has 2 running tasks/)
   })
 
   test('does not leave a global service below its target', () => {

@@ -65,7 +65,7 @@ describe('a job that fails', () => {
 
   test('ignores max_attempts if it is global', context => {
     const seen = watch(context, job({ image: 'fail:1', restart: { MaxAttempts: 1, Delay: 50e9 } }, { GlobalJob: {} }))
-    assert.match(seen.pass(130, 10).screen('w'), /Next attempt .*max_attempts has no effect/)
+    assert.match(seen.pass(130, 10).screen('w'), /Swarm tries again .*max_attempts has no effect/)
   })
 })
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import { judgeCluster } from '../../../source/operations/remedies/judge-cluster.ts'
-import { explainError, STEPS } from '../../../source/swarm/errors/explain-error.ts'
+import { explainError, formatErrorCause, STEPS } from '../../../source/swarm/errors/explain-error.ts'
 import { hasFailedToStart } from '../../../source/swarm/life/outcome.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
 import { apiInfo, apiTask } from '../../helpers/builders/api.ts'
@@ -19,9 +19,10 @@ const SENTENCES = JSON.parse(readFileSync(new URL('sentences.json', import.meta.
 function explain(fields: FailureFields, networks: object[] | null = null) {
   const cluster = clusterOf(readingWithFailure(fields))
   const task = cluster.snapshot.tasks.find(({ error }) => error !== '')
-  const { step, cause, fixes } = explainError(task, cluster, networks && readNetworkList(networks))
+  const { step, brief, fixes } = explainError(task, cluster, networks && readNetworkList(networks))
+  const cause = formatErrorCause(task, cluster, networks && readNetworkList(networks))
   const lines = fixes.map(({ instruction, command, flags }) => `${instruction}: ${command ?? flags?.join(' ') ?? ''}`)
-  return { task, step, cause, fixes: lines.join('\n') }
+  return { task, step, cause, brief, fixes: lines.join('\n') }
 }
 
 const START = 'starting container failed: '

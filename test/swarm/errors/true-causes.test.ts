@@ -69,9 +69,10 @@ describe('a container that never ran', () => {
     })
   }
 
-  test('shows the end of its error on the overview, not the layers before it', context => {
+  test('has its cause on the overview, or the end of an error that nothing explains', context => {
     const seen = watch(context, { startError: `${RUNC}exec: "/entry.sh": permission denied` })
-    assert.match(seen.screen(), /✗ api .* can't start: exec: "\/entry.sh": permission denied, \d+ failures/)
+    assert.match(seen.screen(), /✗ api .* can't start: \/entry.sh can't be executed by the user of the container/)
+    assert.match(watch(context, { startError: `${RUNC}no luck` }).screen(), /✗ api .* can't start: no luck /)
   })
 
   test('has the same remedy if Swarm does not restart it', context => {

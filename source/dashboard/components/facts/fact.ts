@@ -27,8 +27,10 @@ export type Fact = {
   readonly warnings?: readonly Consequence[]
   /** On a page that does not wrap, the line shows one of the `warnings` of a command below it. */
   readonly warning?: Consequence
-  /** On a page that wraps its facts, one row with this text replaces the fact while another one is selected. */
-  readonly folded?: string
+  /** On a page that wraps its facts, it has one row without its warnings and its command while another one is selected. */
+  readonly isFolded?: true
+  /** On a page that wraps its facts, a blank row follows. */
+  readonly hasGap?: true
   /** On a page that wraps its facts, the line is an item of a list. */
   readonly hasBullet?: true
   /** The remedy that Enter starts. */

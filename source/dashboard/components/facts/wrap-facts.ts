@@ -18,22 +18,20 @@ type WrapOptions = {
 export function wrapFacts(
   facts: readonly Fact[],
   panelWidth: number,
-  { layOut, fit, measure, takeFitting, truncate, wrap, glyphs }: Typesetter,
+  { layOut, fit, measure, truncate, wrap, glyphs }: Typesetter,
   { selectedId = null, canAct = false }: WrapOptions = {},
 ): readonly (readonly Row[])[] {
   const labelWidth = Math.max(0, ...facts.map(({ label }) => textWidth(label))) + LABEL_GAP
   const width = Math.max(1, listWidth({ width: panelWidth }) - labelWidth)
 
-  function wrapValue({ id, parts, command, warnings = [], maxRows, hasBullet, folded, action }: Fact) {
+  function wrapValue({ id, parts, command, warnings = [], maxRows, hasBullet, isFolded, action }: Fact) {
     const text = partsRow(parts, glyphs)
     const bullet = canAct && action ? { sign: `${glyphs.folded} `, signLook: KEY } : { sign: '· ', signLook: QUIET }
-    if (folded !== undefined && id !== selectedId) {
-      const signs = [
-        span(hasBullet ? bullet.sign : '', bullet.signLook),
-        span(warnings.some(isRed) ? `${levelSign(DANGER)} ` : '', DANGER),
+    if (isFolded && id !== selectedId) {
+      const risk = warnings.some(isRed) ? [span(`  ${levelSign(DANGER)} risky`, DANGER)] : []
+      return [
+        [...truncate([span(hasBullet ? bullet.sign : '', bullet.signLook), ...text], width - measure(risk)), ...risk],
       ]
-      const clauses = folded.split('; ').map(clause => [span(clause)])
-      return [truncate([...signs, ...takeFitting(clauses, span('; '), width - measure(signs))], width)]
     }
     // Wrapping would drop the indentation of a single row.
     if (maxRows !== undefined) return maxRows === 1 ? [truncate(text, width)] : wrap(text, width, { maxRows })
@@ -47,10 +45,11 @@ export function wrapFacts(
 
   return facts.map(fact => {
     if (fact.isHeading) return wrap(partsRow(fact.parts, glyphs), labelWidth + width)
-    return wrapValue(fact).map((row, index) => [
+    const rows = wrapValue(fact).map((row, index) => [
       ...fit([span(index === 0 ? fact.label : '', QUIET)], labelWidth),
       ...row,
     ])
+    return fact.hasGap ? [...rows, [span(' ')]] : rows
   })
 }
 

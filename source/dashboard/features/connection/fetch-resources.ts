@@ -1,10 +1,14 @@
 import { MINUTE_MS } from '../../../basics/time-units.ts'
-import type { ResourceRef } from '../../../swarm/api/references.ts'
+import type { LogTailRef, ResourceRef } from '../../../swarm/api/references.ts'
+import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
+import type { KnownValues } from '../../../swarm/masking/mask-variables.ts'
+import { asObject } from '../../../swarm/snapshot/read-field.ts'
+import { listSpecValues } from '../../../swarm/snapshot/spec-values.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { Resource } from '../../state/observations.ts'
-import { findResource, resourceKey } from '../../state/resource.ts'
+import { findResource, isLogTail, type LogTailResource, resourceKey, tailOf } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 
 /** How often the resources on the screen are fetched. */
@@ -21,13 +25,14 @@ const BACKGROUND_INTERVAL_MS = MINUTE_MS
 const REQUEST_TIMEOUT_MS = 30_000
 /** The latest resources are kept for when their screens are opened again. */
 const MAX_KEPT = 20
-/** Counted apart, so that a crash loop does not displace the other resources. */
-const MAX_KEPT_LOG_TAILS = 8
+/** Counted for each service, so that a crash loop displaces neither other resources nor the logs of other services. */
+const MAX_KEPT_LOG_TAILS = 5
+const MAX_SERVICES_WITH_LOG_TAILS = 40
 
 /** Fetches needed resources that are missing or old. Each has one request at a time. `shown`: those on the screen. */
 export function fetchIfDue(state: State, shown: readonly ResourceRef[] = []): Step {
-  const due = neededResources(state, shown).filter(ref => state.now >= dueAt(state, ref, shown))
-  return due.reduce<Step>((step, ref) => {
+  return neededResources(state, shown).reduce<Step>((step, ref) => {
+    if (state.now < dueAt(step.state, ref, shown)) return step
     const { state: next, effects } = sendFetch(step.state, ref)
     return { state: next, effects: [...step.effects, ...effects] }
   }, stay(state))
@@ -74,7 +79,7 @@ function dueAt(state: State, ref: ResourceRef, shown: readonly ResourceRef[]): n
   // Without a leader these calls hang. Over ssh, they would block readings.
   if (polling.link.kind !== 'live' && !isShown) return Number.POSITIVE_INFINITY
   const resource = findResource(state, ref)
-  if (ref.kind === 'log-tail') return isLogTailDue(state, resource) ? state.now : Number.POSITIVE_INFINITY
+  if (ref.kind === 'log-tail') return logTailDueAt(state, ref, resource)
   if (resource === null) return state.now
   if (resource.requestId !== null) return resource.requestedAt + REQUEST_TIMEOUT_MS
   if (!isShown) return resource.requestedAt + BACKGROUND_INTERVAL_MS
@@ -82,13 +87,16 @@ function dueAt(state: State, ref: ResourceRef, shown: readonly ResourceRef[]): n
 }
 
 /** The log of an ended task does not change, so only `fetchNow` repeats its request. One log is read at a time. */
-function isLogTailDue({ swarm: { polling, resources } }: State, resource: Resource | null): boolean {
+function logTailDueAt(
+  { swarm: { polling, resources }, now }: State,
+  ref: LogTailRef,
+  resource: Resource | null,
+): number {
   const isBusy = Object.values(resources).some(other => isLogTail(other) && other.requestId !== null)
-  const isWanted = resource === null || resource.requestedAt === Number.NEGATIVE_INFINITY
-  return isWanted && !isBusy && polling.link.kind === 'live'
+  if (isBusy || polling.link.kind !== 'live') return Number.POSITIVE_INFINITY
+  if (resource === null || resource.requestedAt === Number.NEGATIVE_INFINITY) return now
+  return ref.end === null ? resource.requestedAt + REFRESH_INTERVAL_MS : Number.POSITIVE_INFINITY
 }
-
-const isLogTail = ({ ref }: Resource): boolean => ref.kind === 'log-tail'
 
 /** Whether the value was fetched only for the flight recorder, and dropped afterwards. */
 const isValueDropped = ({ receivedAt, problem }: Resource): boolean => receivedAt === null && problem === null
@@ -100,17 +108,31 @@ function sendFetch(state: State, ref: ResourceRef): Step {
   const requestId = state.swarm.polling.lastRequestId + 1
   const numbered = withSwarm(state, { polling: { ...state.swarm.polling, lastRequestId: requestId } })
   const resource = findResource(state, ref) ?? { ref, value: null, receivedAt: null, problem: null }
+  const known = ref.kind === 'log-tail' && { known: listServiceValues(state, ref.serviceId) }
   return {
     state: withResource(numbered, { ...resource, requestId, requestedAt: state.now }),
-    effects: [{ kind: 'fetch', requestId, host: state.swarm.polling.host, ref }],
+    effects: [{ kind: 'fetch', requestId, host: state.swarm.polling.host, ref, ...known }],
   }
+}
+
+/** After an automatic rollback, only the failed tasks still have the variables of their version. */
+function listServiceValues({ swarm: { reading } }: State, serviceId: string): KnownValues {
+  const { present, previous } = reading?.cluster.serviceById.get(serviceId)?.service.specs ?? {}
+  const templates = new Set(reading?.cluster.tasksByService.get(serviceId)?.map(({ template }) => template))
+  const ofTasks = Array.from(templates, ({ spec }) => ({ TaskTemplate: spec }))
+  return listSpecValues([...[present, previous].map(spec => asObject(spec as ApiServiceSpec)), ...ofTasks])
 }
 
 export function withResource(state: State, resource: Resource): State {
   const key = resourceKey(resource.ref)
-  const others = Object.entries(state.swarm.resources).filter(([other]) => other !== key)
-  const all = [...others, [key, resource] as const]
-  const tails = all.filter(([, other]) => isLogTail(other)).slice(-MAX_KEPT_LOG_TAILS)
-  const rest = all.filter(([, other]) => !isLogTail(other)).slice(-MAX_KEPT)
-  return withSwarm(state, { resources: Object.fromEntries([...rest, ...tails]) })
+  const all = [...Object.values(state.swarm.resources).filter(({ ref }) => resourceKey(ref) !== key), resource]
+  const kept = [...all.filter(other => !isLogTail(other)).slice(-MAX_KEPT), ...keepLogTails(all.filter(isLogTail))]
+  return withSwarm(state, { resources: Object.fromEntries(kept.map(one => [resourceKey(one.ref), one])) })
 }
+
+/** The last log with lines stays, however many later requests fail. */
+const keepLogTails = (tails: readonly LogTailResource[]): readonly Resource[] =>
+  [...Map.groupBy(tails, ({ ref }) => ref.serviceId).values()].slice(-MAX_SERVICES_WITH_LOG_TAILS).flatMap(own => {
+    const lastRead = own.findLast(tail => tailOf(tail).lines.length > 0)
+    return own.filter((tail, index) => index >= own.length - MAX_KEPT_LOG_TAILS || tail === lastRead)
+  })

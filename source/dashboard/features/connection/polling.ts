@@ -3,6 +3,7 @@ import type { ConnectionStatus } from '../../../recording/entry.ts'
 import type { ClusterOptions } from '../../../swarm/cluster/build-cluster.ts'
 import { type EngineProblem, isEngineSilent, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
+import { knownNetworksOf } from '../../state/address-use.ts'
 import { withPolling } from '../../state/change-state.ts'
 import { isReadFromSimulation, measureDisplayMs } from '../../state/clock.ts'
 import { trackDroppedManager } from '../../state/dropped-managers.ts'
@@ -289,13 +290,17 @@ function startReading(state: State, { followsPing = false, earlierSilenceMs = 0 
 }
 
 /** How the next reading is turned into a cluster. */
-export const clusterOptionsOf = ({ ui: { preferences }, swarm: { reading, taskHistory } }: State): ClusterOptions => ({
-  lastNodeNames: taskHistory.nodeNames,
-  deletedTasks: taskHistory.services,
-  lastTasksByService: reading?.cluster.tasksByService,
-  zoneLabel: preferences.zoneLabel,
-  previous: reading?.cluster ?? null,
-})
+export function clusterOptionsOf(state: State): ClusterOptions {
+  const { reading, taskHistory } = state.swarm
+  return {
+    lastNodeNames: taskHistory.nodeNames,
+    lastNetworks: knownNetworksOf(state),
+    deletedTasks: taskHistory.services,
+    lastTasksByService: reading?.cluster.tasksByService,
+    zoneLabel: state.ui.preferences.zoneLabel,
+    previous: reading?.cluster ?? null,
+  }
+}
 
 /** Drops the reading in flight, if there is one. */
 export function abandonReading(state: State): Step {

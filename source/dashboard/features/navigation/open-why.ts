@@ -1,11 +1,11 @@
 import { memoize } from '../../../basics/memoize.ts'
+import { formatNames } from '../../../basics/name-lists.ts'
 import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
-import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { isInCrashLoop } from '../../../swarm/cluster/crash-loops.ts'
-import { explainDockerCounts } from '../../../swarm/cluster/docker-format.ts'
 import { findReplacementBlocker } from '../../../swarm/cluster/down-reason.ts'
 import { findMissingData } from '../../../swarm/cluster/local-data.ts'
-import { hasNoNode } from '../../../swarm/cluster/placement.ts'
+import { canTakeTasks, findAllowedNodes, formatUnavailability, hasNoNode } from '../../../swarm/cluster/placement.ts'
 import { countsAsFailure } from '../../../swarm/cluster/service-kind.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
@@ -25,21 +25,22 @@ import { selectedId, selectedRow } from '../../screens/registry.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findWaysToFinish } from '../../screens/service/finish-update.ts'
 import { findShownNodeId, findShownService, findShownSubject } from '../../screens/shown-service.ts'
-import { MAX_FAILURE_AGE_MS } from '../../screens/slot/explained-error.ts'
+import { MAX_FAILURE_AGE_MS } from '../../screens/slot/troubled-task.ts'
 import { findExplainedTask } from '../../screens/tasks/task-rows.ts'
 import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { NamedRef } from '../../state/action.ts'
 import { notify, withView } from '../../state/change-state.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { NO_FILTER } from '../../state/filter.ts'
-import { currentView, type ScreenRef, screenOf, serviceIdOfScreen } from '../../state/screen.ts'
+import { currentView, screenOf, serviceIdOfScreen } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf } from '../../state/task-history.ts'
 import { hasOtherScreen, push, selectProblemObject } from './views.ts'
 
 /**
  * Like `openWhy`. If that finds nothing, explains an old failure of the selected service. The overview and the list of
- * services also go on to the worst problem, or to a service that has recovered.
+ * services also go on to the worst problem, or to a service that has recovered. Otherwise the page shows the
+ * selected service as it runs, because its tasks may answer with errors.
  */
 export function openWhyOrWorst(state: State): State {
   const { screen, focus } = currentView(state)
@@ -59,9 +60,9 @@ export function openWhyOrWorst(state: State): State {
   const failed = shown === null || isPresentFirst ? undefined : findLastFailedSlot(shown)
   if (failed !== undefined) return openSlot(state, failed.serviceId, failed.key)
   if (worst !== undefined) return showInstead(openProblem(state, worst), worst.name)
-  return recovered?.kind === 'slot'
-    ? showInstead(openSlot(state, recovered.serviceId, recovered.slot), recovered.name)
-    : own
+  if (recovered?.kind === 'slot')
+    return showInstead(openSlot(state, recovered.serviceId, recovered.slot), recovered.name)
+  return shown !== null && isServiceSelected(state) ? openWhyOfService(state, shown) : own
 }
 
 /** A service is explained by its slot, and all other problems in the doctor. */
@@ -96,15 +97,7 @@ export function openWhy(before: State): State {
   if (slotRow !== null && service !== null) return openSlot(state, service.service.id, slotRow.key)
 
   const nodeId = findSelectedNodeId(state)
-  if (nodeId !== null) {
-    const node = cluster.nodeById.get(nodeId)
-    const name = node?.name ?? nodeId
-    const healthyText =
-      node?.node.state === 'down'
-        ? `${name} is down, and its services have enough tasks elsewhere`
-        : `Everything on ${name} is running`
-    return openWorstSlot(state, cluster.services, healthyText, slot => isSlotOfNode(slot, nodeId))
-  }
+  if (nodeId !== null) return explainNode(state, nodeId, cluster)
   const stack =
     focus === 'stacks'
       ? selectedId(state, 'stacks')
@@ -114,15 +107,36 @@ export function openWhy(before: State): State {
   if (stack !== null) {
     return openWorstSlot(state, servicesByStack(cluster).get(stack) ?? [], `No problems in the services of ${stack}`)
   }
-  const isOfService =
-    focus === 'services' ||
-    findProblemKind(state) === 'service' ||
-    focus === 'matrix' ||
-    screen.kind === 'checks' ||
-    serviceIdOfScreen(screen) !== null
-  return service !== null && isOfService
-    ? openWorstSlot(state, [service], formatNoProblems(service, cluster))
+  return service !== null && isServiceSelected(state)
+    ? openWorstSlot(state, [service], `No problems in ${service.service.name}`)
     : openWorstSlot(state, cluster.services, 'No problems in any service')
+}
+
+function explainNode(state: State, nodeId: string, cluster: Cluster): State {
+  const entry = cluster.nodeById.get(nodeId)
+  const healthyText = entry === undefined ? `Everything on ${nodeId} is running` : formatHealthyNode(entry, cluster)
+  return openWorstSlot(state, cluster.services, healthyText, slot => isSlotOfNode(slot, nodeId))
+}
+
+/** Docker counts a global service as complete without the nodes that take no tasks. */
+function formatHealthyNode(entry: ClusterNode, { services }: Cluster): string {
+  const { node, name } = entry
+  if (node.state === 'down') return `${name} is down, and its services have enough tasks elsewhere`
+  const isMissing = ({ service, kind, slots }: ClusterService): boolean =>
+    service.mode.kind === 'global' &&
+    kind === 'server' &&
+    findAllowedNodes(service, [entry]).length > 0 &&
+    !slots.some(({ key, isRunning }) => key === node.id && isRunning)
+  const missing = canTakeTasks(node) ? [] : services.filter(isMissing).map(({ service }) => service.name)
+  if (missing.length === 0) return `Everything on ${name} is running`
+  const subject = missing.length === 1 ? 'service has' : 'services have'
+  return `${name} is ${formatUnavailability(node)}. ${missing.length} global ${subject} no task there: ${formatNames(missing)}`
+}
+
+function isServiceSelected(state: State): boolean {
+  const { focus, screen } = currentView(state)
+  const isServiceList = focus === 'services' || focus === 'matrix' || findProblemKind(state) === 'service'
+  return isServiceList || screen.kind === 'checks' || serviceIdOfScreen(screen) !== null
 }
 
 const findProblemKind = (state: State): string | undefined =>
@@ -180,12 +194,6 @@ function isSlotOfNode({ downReason, liveTask, tasks }: Slot, nodeId: string): bo
     return true
   if (downReason !== null && tasks[1]?.nodeId === nodeId) return true
   return tasks.some(task => task.nodeId === nodeId && !isTerminal(task.state))
-}
-
-/** Includes the REPLICAS of `docker service ls`, because users also press `w` if they look wrong, such as 2/1. */
-function formatNoProblems(service: ClusterService, cluster: Cluster): string {
-  const replicas = explainDockerCounts(service, cluster)
-  return `No problems in ${service.service.name}${replicas && `. ${replicas}`}`
 }
 
 function openWorstSlot(
@@ -313,18 +321,23 @@ function openSlot(state: State, serviceId: string, slot: string, task?: Task): S
   return isExplained ? opened : withView(opened, { selection: { tasks: task.id } })
 }
 
-/** Explains a task, or the slot of a service that needs an explanation most. */
-export const openWhyOf = (state: State, named: NamedRef): State =>
-  push(state, slotScreen(state, named), { focus: 'story', selection: {} })
+/** Explains a task, a node, or the slot of a service that needs an explanation most. */
+export function openWhyOf(state: State, { kind, id, slot }: NamedRef): State {
+  const cluster = state.swarm.reading?.cluster
+  if (slot !== undefined || cluster === undefined) return slot ? openSlot(state, slot.serviceId, slot.slot) : state
+  const [problem, service] = [problemsOf(state).get(id), cluster.serviceById.get(id)]
+  if (kind === 'node') return problem === undefined ? explainNode(state, id, cluster) : openInDoctor(state, problem)
+  return service === undefined ? state : openWhyOfService(state, service)
+}
 
-function slotScreen(state: State, { id, slot }: NamedRef): ScreenRef {
-  if (slot !== undefined) return screenOf(slot)
-  const service = state.swarm.reading?.cluster.serviceById.get(id)
-  const worst =
-    service &&
-    (findSlotToExplain(service, state) ??
-      findSlotThatStoppedUpdate(service) ??
-      findLastFailedSlot(service) ??
-      service.slots[0])
-  return screenOf(worst === undefined ? { kind: 'service', id } : { kind: 'slot', serviceId: id, slot: worst.key })
+/** A service without slots has only its own page. */
+function openWhyOfService(state: State, entry: ClusterService): State {
+  const { id } = entry.service
+  const slot =
+    findSlotToExplain(entry, state) ??
+    findSlotThatStoppedUpdate(entry) ??
+    findLastFailedSlot(entry) ??
+    entry.slots.find(({ isRunning }) => isRunning) ??
+    entry.slots[0]
+  return slot === undefined ? push(state, screenOf({ kind: 'service', id })) : openSlot(state, id, slot.key)
 }

@@ -10,7 +10,7 @@ import {
   needsManualRetry,
 } from '../../../swarm/nodes/node-problem.ts'
 import { listNeededImages } from '../../../swarm/nodes/unused-images.ts'
-import { listUnreadTasks } from '../../screens/slot/failed-container.ts'
+import { listUnreadTasks } from '../../screens/slot/shown-slot.ts'
 import { listAllNodes } from '../../screens/usage/usage-table.ts'
 import { withPolling, withSwarm } from '../../state/change-state.ts'
 import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'

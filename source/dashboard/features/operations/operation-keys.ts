@@ -138,7 +138,8 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     description: 'roll back to the previous version',
     barLabel: 'roll back',
     effect: 'rolls back a service',
-    isUrgent: isRollbackAdvised,
+    // The why page shows the last change, which the key undoes.
+    isUrgent: state => isRollbackAdvised(state) || currentView(state).screen.kind === 'slot',
     isMisleading: failsWithoutWayBack,
     command: {
       name: 'rollback',

@@ -2,7 +2,9 @@ import { runToEnd } from '../../../basics/steps.ts'
 import type { RecordedEntry } from '../../../recording/entry.ts'
 import type { Cluster, SwarmEvent } from '../../../swarm/cluster/cluster.ts'
 import { findSwarmEvents } from '../../../swarm/cluster/events.ts'
+import { isDeploy } from '../../../swarm/cluster/versions.ts'
 import { processReading } from '../../../swarm/process-reading.ts'
+import type { Service } from '../../../swarm/snapshot/service.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { displayNow, measureDisplayMs } from '../../state/clock.ts'
@@ -54,6 +56,7 @@ export function onReadingReceived(
     reading,
     trends: addReadingToTrends(state, reading, events),
     taskHistory,
+    earlierDeploys: addEarlierDeploys(state.swarm.earlierDeploys, previous, cluster),
     statusTimes: updateStatusTimes(state.swarm.statusTimes, cluster, displayNow(withSwarm(state, { reading }))),
     simulation: detectSimulation(state, received.host, snapshot.scenario !== ''),
   })
@@ -71,6 +74,17 @@ function extendHistory(
   const history = addGap(swarm.taskHistory, arrival, previous, cluster)
   return updateTaskHistory(history, previous, cluster)
 }
+
+function addEarlierDeploys(known: readonly Service[], before: Cluster | null, after: Cluster): readonly Service[] {
+  if (before === null || before.snapshot.services === after.snapshot.services) return known
+  const added = after.services.flatMap(({ service }) => {
+    const old = before.serviceById.get(service.id)?.service ?? service
+    return old !== service && isDeploy(old) && !isDeploy(service) ? old : []
+  })
+  return added.length === 0 ? known : [...known, ...added].slice(-MAX_EARLIER_DEPLOYS)
+}
+
+const MAX_EARLIER_DEPLOYS = 100
 
 /** `processed` is outdated if another reading arrived or a task was restarted in the meantime. The cluster is then built again. */
 function clusterFrom({ reading, processed }: ReceivedReading, state: State): Cluster {

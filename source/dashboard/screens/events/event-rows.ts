@@ -17,7 +17,7 @@ import { currentView } from '../../state/screen.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import type { TaskHistory } from '../../state/task-history.ts'
-import { findChangeTime, listLastChanges, summariseLastChange } from '../service/change-summary.ts'
+import { findChangeTime, listLastChanges, summariseChanges } from '../service/change-summary.ts'
 
 export type EventRow = JournalEntry | EarlierEvent
 
@@ -63,7 +63,7 @@ function formatChange(service: Service, state: State): string {
   const old = readPreviousVersion(service).mode
   const isScaled = old.kind === 'replicated' && mode.kind === 'replicated' && old.replicas !== mode.replicas
   if (isScaled && listLastChanges(service).length === 1) return `${name} scaled ${old.replicas} → ${mode.replicas}`
-  const changes = summariseLastChange(service, knownNetworksOf(state))?.recorded ?? 'no setting changed'
+  const changes = summariseChanges(listLastChanges(service), knownNetworksOf(state))?.recorded ?? 'no setting changed'
   return `${name} ${wasRolledBack(service) ? 'rolled back' : 'updated'}: ${changes}`
 }
 

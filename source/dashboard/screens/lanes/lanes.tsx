@@ -28,9 +28,8 @@ import {
 } from '../panels/panel.ts'
 import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
-import { explainNoTasks } from '../service/change-summary.ts'
 import { listOpenSettings } from '../service/service-details.ts'
-import { findShownService, hasService } from '../shown-service.ts'
+import { explainNoTasks, findShownService, hasService } from '../shown-service.ts'
 import { orderSlots } from '../slots/slot-order.ts'
 import {
   arrangePicture,

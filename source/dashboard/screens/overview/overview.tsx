@@ -1,12 +1,15 @@
+import type { LogTailRef } from '../../../swarm/api/references.ts'
 import { type Area, BORDER_ROWS, TABLE_ROWS } from '../../components/area.ts'
 import { lacksTasks } from '../../state/live-state.ts'
-import { currentView } from '../../state/screen.ts'
+import { currentView, type View } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { bodySize, isTerminalTooSmall } from '../../state/terminal-size.ts'
 import { EVENTS, measureEventsWidth } from '../events/events.tsx'
 import { NODES } from '../nodes/nodes.tsx'
 import { formatArrowsToPanel } from '../panels/focus-order.ts'
 import { listPlacedPanels, placeAlone, shareWidth } from '../panels/layout.ts'
 import type { Band, PlacedPanel, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
+import { problemsOf } from '../problems/problems.ts'
 import { SERVICES } from '../services/services.tsx'
 import { measureOverviewBands } from '../services/stack-groups.ts'
 import { countSlots } from '../slots/share-rows.ts'
@@ -15,7 +18,7 @@ import { SLOTS } from '../slots/slots-panel.tsx'
 import { isOverviewChart, listCharts, MIN_CHART_WIDTH } from './overview-charts.tsx'
 import { measureNarrowNodes, measureReservedRole, OVERVIEW_NODES } from './overview-nodes.tsx'
 import { measureNarrowServices, OVERVIEW_SERVICES } from './overview-services.tsx'
-import { measureProblems, PROBLEMS } from './problems-panel.tsx'
+import { listProblemLogs, measureProblems, PROBLEMS } from './problems-panel.tsx'
 import { measureQuorumWidth, QUORUM } from './quorum.tsx'
 import { listServiceLines } from './service-lines.ts'
 
@@ -25,20 +28,35 @@ export const OVERVIEW_SCREEN = {
   command: { aliases: ['home', 'pulse'], argument: null, description: 'overview' },
   panels: [NODES, SERVICES, SLOTS, EVENTS, PROBLEMS],
   firstFocus: 'services',
+  needs: listNeededLogs,
   layout: layoutOverview,
   hasCharts: (state, body) =>
     listCharts(state, body).length > 0 &&
     listPlacedPanels(layoutOverview(state, body)).some(({ panel }) => isOverviewChart(panel)),
 } as const satisfies ScreenDefinition
 
-/** The sizes depend on the terminal and on the size of the swarm. Only problems that do not fit take rows from the slots. */
+/** The logs of crashes, while the problems are in sight. */
+function listNeededLogs(view: View, state: State): readonly LogTailRef[] {
+  const { size, navigation } = state.ui
+  if (problemsOf(state).size === 0 || view.isHidden || navigation.isHelpOpen || isTerminalTooSmall(size)) return []
+  const { columns, rows } = bodySize(size)
+  return listProblemLogs(state, measureHealth(state, { width: columns, height: rows }).healthHeight)
+}
+
+/** The band with the quorum and the problems. Only problems that do not fit take rows from the slots. */
+function measureHealth(state: State, { width, height }: Area): Record<'healthHeight' | 'quorumWidth', number> {
+  const { problems: minHeight, lists: listsHeight } = measureOverviewBands(state, height)
+  const hasQuorum = width >= MIN_COLUMNS_FOR_QUORUM && minHeight >= MIN_QUORUM_HEIGHT
+  const quorumWidth = hasQuorum ? measureQuorumWidth(state, Math.floor(width * 0.45)) : 0
+  const maxHeight = Math.min(Math.floor(height * 0.3), height - listsHeight - MIN_BAND_HEIGHT)
+  const limit = { width: width - quorumWidth, height: Math.max(minHeight, maxHeight) }
+  return { healthHeight: Math.max(minHeight, measureProblems(state, limit, listsHeight - TABLE_ROWS)), quorumWidth }
+}
+
+/** The sizes depend on the terminal and on the size of the swarm. */
 function layoutOverview(state: State, { width, height }: Area): ScreenLayout {
   const { problems: minHealthHeight, lists: listsHeight } = measureOverviewBands(state, height)
-  const hasQuorum = width >= MIN_COLUMNS_FOR_QUORUM && minHealthHeight >= MIN_QUORUM_HEIGHT
-  const quorumWidth = hasQuorum ? measureQuorumWidth(state, Math.floor(width * 0.45)) : 0
-  const maxHealthHeight = Math.min(Math.floor(height * 0.3), height - listsHeight - MIN_BAND_HEIGHT)
-  const limit = { width: width - quorumWidth, height: Math.max(minHealthHeight, maxHealthHeight) }
-  const healthHeight = Math.max(minHealthHeight, measureProblems(state, limit, listsHeight - TABLE_ROWS))
+  const { healthHeight, quorumWidth } = measureHealth(state, { width, height })
   const nodesWidth = measureNodesWidth(state, width)
   const takesEvents = height - minHealthHeight - listsHeight - measureSlots(state) < MIN_BAND_HEIGHT
   const nodes = placeNodes(state, { width: nodesWidth, height: listsHeight }, takesEvents)

@@ -1,3 +1,4 @@
+import { sum } from '../../../basics/amounts.ts'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import { listNames } from '../../../basics/name-lists.ts'
@@ -8,33 +9,45 @@ import { drawLevel } from '../../components/level.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import { shareFairly } from '../panels/layout.ts'
+import type { FailureText } from '../problems/cause.ts'
 import type { ProblemGroup } from '../problems/problem-groups.ts'
 import { type ListedProblem, listProblems } from '../problems/problem-list.ts'
 import { problemLook } from '../problems/problems.ts'
 
 /** The lines of each problem, at least one. Spare lines continue the causes, and name the services of a group. */
-export function drawProblems(
-  state: State,
-  problems: readonly ProblemGroup[],
-  { width, height }: Area,
-): readonly (readonly Row[])[] {
-  const { measure } = typesetterOf(state)
-  const shortNames = problems.filter(problem => hasShortName(state, problem, width))
-  const nameWidth = Math.max(0, ...shortNames.map(({ name }) => measure(name)))
+export function drawProblems(state: State, problems: readonly ProblemGroup[], area: Area): readonly (readonly Row[])[] {
+  const { width, height } = area
+  const nameWidth = measureNames(state, problems, width)
   const draw = (problem: ProblemGroup, lines: number) =>
     drawProblem(state, problem, nameWidth, { width, height: lines })
-  const shares = shareFairly(
-    problems.map(problem => draw(problem, height).length),
-    height,
+  const needed = shareFairly(measureProblemRows(state, problems, area, false), height)
+  const spare = shareFairly(
+    problems.map((problem, index) => Math.max(0, draw(problem, height).length - (needed[index] ?? 0))),
+    height - sum(needed),
   )
-  return problems.map((problem, index) => draw(problem, shares[index] ?? 1))
+  return problems.map((problem, index) => draw(problem, (needed[index] ?? 1) + (spare[index] ?? 0)))
 }
 
-/** The lines for a problem's name and the start of its cause. `hasMembers`: also for all services of a group. */
-export function measureProblem(state: State, problem: ProblemGroup, area: Area, hasMembers: boolean): number {
-  if (problem.members === undefined) return hasShortName(state, problem, area.width) ? 1 : 2
-  return hasMembers ? drawProblem(state, problem, 0, area).length : 2
+/** The lines for each problem's name and the start of its cause. A failure that does not fit gets two. `hasMembers`: also for all services of a group. */
+export function measureProblemRows(
+  state: State,
+  problems: readonly ProblemGroup[],
+  area: Area,
+  hasMembers: boolean,
+): readonly number[] {
+  const room = area.width - measureNames(state, problems, area.width) - SIGN_AND_AGE_WIDTH
+  return problems.map(problem => {
+    if (problem.members !== undefined) return hasMembers ? drawProblem(state, problem, 0, area).length : 2
+    const { text, failure } = problem.explain(state)
+    const isCut = failure !== undefined && typesetterOf(state).measure(toRow(text)) > room
+    return hasShortName(state, problem, area.width) && !isCut ? 1 : 2
+  })
 }
+
+const measureNames = (state: State, problems: readonly ProblemGroup[], width: number): number =>
+  Math.max(0, ...problems.map(one => (hasShortName(state, one, width) ? typesetterOf(state).measure(one.name) : 0)))
+
+const toRow = (words: string): Row => [span(words.slice(0, MAX_CAUSE_LENGTH))]
 
 /** Short names form a column beside the causes. */
 const hasShortName = (state: State, { name, members }: ProblemGroup, width: number): boolean =>
@@ -43,31 +56,43 @@ const hasShortName = (state: State, { name, members }: ProblemGroup, width: numb
 function drawProblem(state: State, problem: ProblemGroup, nameWidth: number, area: Area): readonly Row[] {
   const { measure, fit, fitDomain, shorten, wrap } = typesetterOf(state)
   const { width, height } = area
-  const { text, age } = problem.explain(state)
+  const { text, age, failure } = problem.explain(state)
   const time = age === null ? '' : `${formatShortDuration(age.ms)}${age.isMinimum ? '+' : ''}`
-  const cause = [span(text.slice(0, MAX_CAUSE_LENGTH))]
   const look = problemLook(problem)
-  /** Wraps the cause beside `start`. */
-  const drawBeside = (start: Row, maxRows: number) => {
+  /** Wraps the words beside `start`. */
+  const drawBeside = (start: Row, words: string, maxRows: number) => {
     const room = width - measure(start)
-    return wrap(fitDomain(cause, room), room, { maxRows }).map((line, index) => [
+    return wrap(fitDomain(toRow(words), room), room, { maxRows }).map((line, index) => [
       ...(index === 0 ? start : [span(' '.repeat(measure(start)))]),
       ...line,
     ])
   }
+  /** The reason of a failure gets rows of its own if it does not fit. In a single row, it replaces the words before it. */
+  const drawFailure = (start: Row, { lead, reason }: FailureText) => {
+    const room = width - measure(start)
+    const hidesReason = measure(lead) + Math.min(measure(toRow(reason)), MIN_REASON_WIDTH) > room
+    if (height === 1) return drawBeside(start, hidesReason ? reason : text, 1)
+    if (measure(toRow(text)) <= room || (lead === '' && room >= MIN_REASON_WIDTH))
+      return drawBeside(start, text, height)
+    const below = measure(toRow(reason)) <= room ? span(' '.repeat(measure(start))) : INDENT
+    return [...drawBeside(start, lead, 1), ...drawBeside([below], reason, height - 1)]
+  }
   // The causes begin in the same column at every age.
   const ageCell = span(` ${time.padStart(AGE_WIDTH)}  `, QUIET)
-  if (hasShortName(state, problem, width))
-    return drawBeside([drawLevel(look), span(' '), ...fit([span(problem.name, look)], nameWidth), ageCell], height)
+  if (hasShortName(state, problem, width)) {
+    const start = [drawLevel(look), span(' '), ...fit([span(problem.name, look)], nameWidth), ageCell]
+    return failure === undefined ? drawBeside(start, text, height) : drawFailure(start, failure)
+  }
   const { members } = problem
   const maxNameWidth = width - INDENT.text.length - measure([ageCell]) - (height > 1 ? 0 : MIN_CAUSE_WIDTH)
   const name = members === undefined ? shorten(namesOf(listProblems(state)), maxNameWidth)(problem.name) : problem.name
   const head = [drawLevel(look, name), span(time === '' ? '  ' : `  ${time}  `, QUIET)]
-  const whole = fitDomain([...head, ...cause], width)
+  if (failure !== undefined && members === undefined) return drawFailure(head, failure)
+  const whole = fitDomain([...head, ...toRow(text)], width)
   const lines =
     height === 1 || measure(whole) + AGE_WIDTH - time.length <= width
       ? [whole]
-      : [fitDomain(head, width), ...drawBeside([INDENT], height - 1)]
+      : [fitDomain(head, width), ...drawBeside([INDENT], text, height - 1)]
   return [...lines, ...drawMembers(state, members ?? [], { width, height: height - lines.length })]
 }
 
@@ -90,5 +115,8 @@ const INDENT = span('  ')
 const MIN_NAME_WIDTH = 16
 const MIN_CAUSE_WIDTH = 20
 const AGE_WIDTH = SHORT_DURATION_WIDTH + '+'.length
+const SIGN_AND_AGE_WIDTH = '✗ '.length + AGE_WIDTH + '   '.length
+/** 40 cells, and the sign that the text is cut. */
+const MIN_REASON_WIDTH = 41
 /** Errors can have thousands of characters. */
 const MAX_CAUSE_LENGTH = 1_000

@@ -2,6 +2,7 @@ import { createContext, type ReactNode, use } from 'react'
 import { sum } from '../../../basics/amounts.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
+import type { LogTailRef } from '../../../swarm/api/references.ts'
 import { findNotableNodes } from '../../../swarm/cluster/notable.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
@@ -26,11 +27,12 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { emptyText, findSelectedId, findSelectedRow, listRows } from '../panels/rows.ts'
 import { useClickableRows } from '../panels/use-list.ts'
 import { formatDownServices } from '../problems/down-services.ts'
+import { listNeededErrorLogs } from '../problems/error-line.ts'
 import { groupProblems, listNodesToActivate, type ProblemGroup } from '../problems/problem-groups.ts'
 import { adviseWithoutLeader, type ListedProblem, listProblems } from '../problems/problem-list.ts'
 import { problemLook } from '../problems/problems.ts'
 import { findShownNodeId } from '../shown-service.ts'
-import { drawProblems, measureProblem } from './problem-lines.ts'
+import { drawProblems, measureProblemRows } from './problem-lines.ts'
 import { drawQuorumNote, isQuorumAlarming, quorumAdviceRows } from './quorum.tsx'
 
 /**
@@ -151,7 +153,7 @@ function layOutBanner(state: State, banner: Row | null, area: Area, isFocused: b
   const isUrgent = kind === 'no-leader' || (problems.length > 0 && explainOtherManagers(state) !== null)
   if (isUrgent) return draw(area.height - 1)
   if (kind !== 'live' && problems.length === 0) return draw(area.height)
-  const problemRows = sum(problems.map(problem => measureProblem(state, problem, area, false)))
+  const problemRows = sum(measureProblemRows(state, problems, area, false))
   return draw(Math.min(1, area.height - problemRows))
 }
 
@@ -171,16 +173,28 @@ type ProblemLine = { readonly id: string; readonly index: number; readonly row: 
 type ProblemLayout = { readonly lines: readonly ProblemLine[]; readonly hidden: readonly ProblemGroup[] }
 
 function layOutProblems(state: State, area: Area, isFocused: boolean): ProblemLayout {
+  const { shown, hidden } = chooseProblems(state, area.height, isFocused)
+  const drawn = drawProblems(state, shown, area)
+  const lines = shown.flatMap(({ id }, place) => (drawn[place] ?? []).map((row, index) => ({ id, index, row })))
+  return { lines, hidden }
+}
+
+function chooseProblems(
+  state: State,
+  rows: number,
+  isFocused: boolean,
+): Record<'shown' | 'hidden', readonly ProblemGroup[]> {
   const problems = isFocused ? listRows(state, PROBLEMS) : groupProblems(state)
   const selected = isFocused ? findSelectedRow(state, PROBLEMS) : null
-  const { first, end } = visibleWindow(problems.length, area.height, selected === null ? 0 : problems.indexOf(selected))
-  const shown = problems.slice(first, end)
-  const drawn = drawProblems(state, shown, area)
-  return {
-    lines: shown.flatMap(({ id }, place) => (drawn[place] ?? []).map((row, index) => ({ id, index, row }))),
-    hidden: [...problems.slice(end), ...problems.slice(0, first)],
-  }
+  const { first, end } = visibleWindow(problems.length, rows, selected === null ? 0 : problems.indexOf(selected))
+  return { shown: problems.slice(first, end), hidden: [...problems.slice(end), ...problems.slice(0, first)] }
 }
+
+/** The logs for the problems that are in sight. `height`: of the panel. */
+export const listProblemLogs = (state: State, height: number): readonly LogTailRef[] =>
+  chooseProblems(state, height - BORDER_ROWS, currentView(state).focus === PROBLEMS.name).shown.flatMap(problem =>
+    listNeededErrorLogs(state, problem.explain(state)),
+  )
 
 /**
  * The height that shows every cause, and the advice of the banner, within `limit`. One other problem asks for none,
@@ -194,7 +208,7 @@ export function measureProblems(state: State, limit: Area, serviceRows: number):
   if (problems.length < 2 && adviceRows === 0) return 0
   const hasMembers = problems.filter(({ kind }) => kind === 'service').length >= serviceRows
   const groups = groupProblems(state).slice(0, inner.height)
-  const problemRows = sum(groups.map(group => measureProblem(state, group, inner, hasMembers)))
+  const problemRows = sum(measureProblemRows(state, groups, inner, hasMembers))
   return Math.min(limit.height, BORDER_ROWS + problemRows + adviceRows)
 }
 

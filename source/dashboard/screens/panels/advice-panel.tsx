@@ -3,7 +3,7 @@ import { sum } from '../../../basics/amounts.ts'
 import { cutRows } from '../../../text/command.ts'
 import { addMargins, type Row, span } from '../../../text/row.ts'
 import { KEY, QUIET } from '../../../text/theme/theme.ts'
-import { BORDER_ROWS } from '../../components/area.ts'
+import { BORDER_ROWS, NOTE_MARGIN, titleWidth } from '../../components/area.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { wrapFacts } from '../../components/facts/wrap-facts.ts'
@@ -18,12 +18,24 @@ import type { PanelDefinition, PaneProps } from './panel.ts'
 import { emptyText, findSelectedId, listRows } from './rows.ts'
 import { useClickableRows } from './use-list.ts'
 
+/** Draws the right end of the upper border in `width` cells. */
+type DrawNote = (state: State, width: number) => Row
+
+type AdvicePageProps = {
+  readonly panel: PanelDefinition<Fact>
+  readonly pane: PaneProps
+  readonly note: DrawNote | undefined
+}
+
 /** Defines a page of causes and fixes, whose facts are wrapped. */
-export function advicePanel<Name extends string>(options: PageOptions<Name>): PanelDefinition<Fact, Name> {
+export function advicePanel<Name extends string>({
+  note,
+  ...options
+}: PageOptions<Name> & { readonly note?: DrawNote }): PanelDefinition<Fact, Name> {
   const panel: PanelDefinition<Fact, Name> = factsPanel({
     ...options,
     measure: ({ state, area }) => BORDER_ROWS + countAdviceRows(state, panel, area.width),
-    Component: pane => <AdvicePage panel={panel} pane={pane} />,
+    Component: pane => <AdvicePage panel={panel} pane={pane} note={note} />,
   })
   return panel
 }
@@ -32,12 +44,12 @@ export function advicePanel<Name extends string>(options: PageOptions<Name>): Pa
 export function countAdviceRows(state: State, panel: PanelDefinition<Fact>, width: number): number {
   const facts = listRows(state, panel)
   const measure = (all: readonly Fact[]) => wrapFacts(all, width, typesetterOf(state)).map(rows => rows.length)
-  const [folded, unfolded] = [measure(facts), measure(facts.map(({ folded: _, ...fact }) => fact))]
+  const [folded, unfolded] = [measure(facts), measure(facts.map(({ isFolded: _, ...fact }) => fact))]
   return sum(folded) + Math.max(0, ...unfolded.map((height, index) => height - (folded[index] ?? 0)))
 }
 
 /** Scrolls by whole facts, so that no command is shown without the warnings above it. */
-function AdvicePage({ panel, pane }: { readonly panel: PanelDefinition<Fact>; readonly pane: PaneProps }): ReactNode {
+function AdvicePage({ panel, pane, note }: AdvicePageProps): ReactNode {
   const state = useDashboardState()
   const facts = listRows(state, panel)
   const hint = facts.some(({ action }) => action !== undefined) ? drawChoiceHint(state, pane) : []
@@ -49,8 +61,10 @@ function AdvicePage({ panel, pane }: { readonly panel: PanelDefinition<Fact>; re
   const window = findWindow(ids, height, selected)
   const rows = cutRows(wrapped.flat().slice(window.first), height)
   useClickableRows(panel.name, { top: BORDER_ROWS / 2, ids: ids.slice(window.first, window.end) })
+  const position = formatPosition(window, ids.length)
+  const noteWidth = titleWidth(pane) - typesetterOf(state).measure([...pane.title, span(`${position}  `)]) - NOTE_MARGIN
   return (
-    <Panel {...pane} position={formatPosition(window, ids.length)} caption={hint}>
+    <Panel {...pane} note={note?.(state, noteWidth)} position={position} caption={hint}>
       <List
         rows={[...rows.entries()]}
         idOf={([index]) => String(window.first + index)}

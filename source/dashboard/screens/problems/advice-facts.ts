@@ -39,5 +39,9 @@ export const remedyFacts = (remedies: readonly Remedy[], label = FIX): readonly 
     }),
   )
 
+/** Only the selected fix shows its warnings and its command, so that all of them fit below the cause. */
+export const foldedRemedyFacts = (remedies: readonly Remedy[], label = FIX): readonly Fact[] =>
+  remedyFacts(remedies, label).map(fix => ({ ...fix, isFolded: true }))
+
 /** The label of the first remedy in a list. */
 export const FIX = 'fix'

@@ -1,5 +1,6 @@
-import { memoize } from '../../../basics/memoize.ts'
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { Slot } from '../../../swarm/cluster/cluster.ts'
+import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
@@ -10,14 +11,20 @@ import type { State } from '../../state/state.ts'
 import { type Cause, measureAge } from './cause.ts'
 import { listNodeCauses } from './node-causes.ts'
 import { problemsOf } from './problems.ts'
-import { formatSlotCause, listServiceCauses } from './service-causes.ts'
+import { listServiceCauses } from './service-causes.ts'
 
 /** All causes in one line, with the age of the oldest. */
-export function explainProblem(state: State, problem: BrokenObject): Cause {
+export const explainProblem = (state: State, problem: BrokenObject): Cause => joinCauses(problem, state)
+
+/** Cached, because the filter of the tasks asks for each of them. */
+const joinCauses = memoizeLast((problem: BrokenObject, state: State): Cause => {
   const causes = listCauses(state, problem)
-  const [oldest = null] = causes.flatMap(({ age }) => age ?? []).toSorted((one, other) => other.ms - one.ms)
-  return { text: causes.map(({ text }) => text).join('; '), age: oldest }
-}
+  const [age = null] = causes.flatMap(({ age }) => age ?? []).toSorted((one, other) => other.ms - one.ms)
+  const text = causes.map(({ text }) => text).join('; ')
+  const failure = causes.at(-1)?.failure
+  const lead = [...causes.slice(0, -1).map(({ text }) => text), failure?.lead].join('; ')
+  return { text, age, failure: failure && { ...failure, lead } }
+})
 
 function listCauses(state: State, problem: BrokenObject): readonly Cause[] {
   const cluster = state.swarm.reading?.cluster
@@ -43,13 +50,13 @@ export function formatProblem(state: State, id: string): string {
   return problem === undefined ? '' : explainProblem(state, problem).text
 }
 
+/** The text for filters. A slot that runs at the moment has that of its service. */
 export function formatSlotProblem(state: State, serviceId: string, slot: Slot): string {
   const cluster = state.swarm.reading?.cluster
   const problem = problemsOf(state).get(serviceId)
-  const entry = cluster?.serviceById.get(serviceId)
-  return cluster !== undefined && entry !== undefined && problem !== undefined && slotSet(problem).has(slot)
-    ? formatSlotCause(slot, entry, cluster)
-    : ''
+  const service = cluster?.serviceById.get(serviceId)?.service
+  if (cluster === undefined || service === undefined || problem === undefined || !slotSet(problem).has(slot)) return ''
+  return formatShortageCause({ service, slots: [slot] }, cluster) || explainProblem(state, problem).text
 }
 
 /** Only the task that shows the state of a broken slot has a problem. Older failures are history. */

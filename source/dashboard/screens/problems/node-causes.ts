@@ -49,7 +49,8 @@ const hasLeft = ({ swarm: { journal } }: State, { name, node }: ClusterNode): bo
 function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Cluster, now: number): string {
   const { state, stateMessage } = entry.node
   const [subject] = finding.subjects
-  const message = stateMessage && `: ${stateMessage}`
+  // Every node that is down has missed its heartbeats.
+  const message = stateMessage === '' || stateMessage.startsWith('heartbeat failure') ? '' : `: ${stateMessage}`
   switch (finding.kind) {
     case 'node-down':
       return `node is down${afterComma(formatMaintenance(subject))}${message}`

@@ -17,6 +17,7 @@ import {
 import { isMajorityMissing, listKnownManagers } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
 import type { Cause } from './cause.ts'
+import { quoteErrorLine } from './error-line.ts'
 import { explainProblem } from './explain-problem.ts'
 import { type Problems, problemsOf } from './problems.ts'
 
@@ -47,7 +48,7 @@ const listCached = memoizeLast(
   (problems: readonly BrokenObject[], severity: ListedProblem['severity'] | null): readonly ListedProblem[] => {
     const broken = problems.map(problem => ({
       ...problem,
-      explain: (state: State) => explainProblem(state, problem),
+      explain: (state: State) => quoteErrorLine(state, explainProblem(state, problem)),
     }))
     if (severity === null) return broken
     return [{ kind: 'swarm', id: NO_LEADER_ID, name: 'managers', severity, explain: explainMissingLeader }, ...broken]

@@ -1,33 +1,33 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
-import { capitalise } from '../../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import {
-  findCurrentDownReason,
-  findReplacementBlocker,
-  findTaskStuckOnError,
-  SLOW_STARTUP_MS,
-} from '../../../swarm/cluster/down-reason.ts'
+import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
+import { findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
 import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from '../../../swarm/cluster/failure-series.ts'
-import { hasEndedUnexpectedly, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
-import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
+import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
+import { judgeSlot } from '../../../swarm/cluster/slot-condition.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
-import { describeTaskEnd, formatFailureReason, shortenTaskError } from '../../../swarm/cluster/task-end.ts'
-import { findTaskThatStoppedUpdate, findUpdateStop } from '../../../swarm/cluster/update-progress.ts'
+import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
+import {
+  findPausingFailure,
+  findTaskThatStoppedUpdate,
+  findUpdateStop,
+} from '../../../swarm/cluster/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
-import { explainError } from '../../../swarm/errors/explain-error.ts'
+import { hasEndedByItself } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
-import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import type { TaskHistory } from '../../state/task-history.ts'
+import { explainSlot, type SlotExplanation } from '../slot/explanation.ts'
+import { findSlotContext, type SlotContext } from '../slot/slot-context.ts'
 import { type Cause, measureAge } from './cause.ts'
 
-/** A stopped update, and the cause of the worst slot with the failures and the age of all broken slots. */
+/** A stopped update, and the cause of the worst slot with the age of all broken slots. */
 export function listServiceCauses(
   state: State,
   problem: BrokenObject,
@@ -35,20 +35,66 @@ export function listServiceCauses(
   cluster: Cluster,
 ): readonly Cause[] {
   const worst = findWorstSlot({ ...entry, slots: problem.slots }) ?? problem.slots[0]
-  const others = problem.findings.flatMap(finding => explainOther(state, finding, entry, worst === undefined) ?? [])
+  const owner = { state, entry, cluster }
+  const others = problem.findings.flatMap(finding => explainOther(finding, owner, worst === undefined) ?? [])
   if (worst === undefined || worst.idleReason !== null) return others
-  const { failures, since, isMinimum } = summarizeSlots(problem, entry, state.swarm.taskHistory)
-  const isOver = problem.findings.some(({ kind }) => kind === 'recovered') && findReplacementBlocker(worst) === null
-  const text = [
-    formatSlotCause(worst, entry, cluster),
-    failures < 2 ? '' : `${failures} failures`,
-    isOver ? 'recovered' : '',
+  const { since, isMinimum } = findTroubleStart(problem, entry, state.swarm.taskHistory)
+  const context = findSlotContext(state, worst, entry, cluster)
+  return [
+    ...others,
+    { ...formatExplanation(context, findVerdict(problem, context)), age: measureAge(state, since, isMinimum) },
   ]
-  return [...others, { text: text.filter(Boolean).join(', '), age: measureAge(state, since, isMinimum) }]
+}
+
+type Owner = { readonly state: State; readonly entry: ClusterService; readonly cluster: Cluster }
+
+/** Prints the explanation of a slot as one line: `keeps crashing: exit code 1`. A `verdict` replaces the state of a crash. */
+function formatExplanation(context: SlotContext, verdict: string): Omit<Cause, 'age'> {
+  const explanation = explainSlot(context)
+  const { task, state, obstacle, brief, error, exit } = explanation
+  if (obstacle !== '') return { text: context.slot.isRunning ? `update waits: ${obstacle}` : obstacle }
+  // A new task that starts as usual may have another version than the failure.
+  if (task === null || (verdict === '' && judgeSlot(context.slot) === 'starting'))
+    return { text: `${context.slot.name} has no running task` }
+  if (brief + error + exit === '') return { text: [verdict, state].filter(Boolean).join(': ') }
+  const isPlainCrash = brief + error === ''
+  const words = verdict || (isPlainCrash ? state : '')
+  const [lead, reason] = [words && `${words}: `, isPlainCrash ? exit : formatReason(explanation)]
+  return { text: lead + reason, failure: { lead, reason, crashed: isPlainCrash ? context : null } }
+}
+
+/** The cause of a crash says what has happened by itself, and so does an error. The cause of a failed start does not. */
+function formatReason({ state, brief, error, exit }: SlotExplanation): string {
+  if (brief === '') return shortenTaskError(error)
+  return exit === '' ? `${state}: ${brief}` : brief
+}
+
+/** What has become of a failed slot; `''` while Swarm tries again. */
+function findVerdict({ findings }: BrokenObject, { service, slot, now }: SlotContext): string {
+  if (findReplacementBlocker(slot) !== null) return 'update waits'
+  if (slot.downReason?.kind === 'ended' && now - slot.downReason.since >= SLOW_STARTUP_MS)
+    return service.kind === 'job' ? 'not restarted for now' : 'not restarted'
+  return findings.some(({ kind }) => kind === 'recovered') ? 'recovered' : ''
+}
+
+/** `update paused: exit code 1`, by the slot whose task has stopped the update. `message` stands for a task that has not failed. */
+function explainUpdateStop({ state, entry, cluster }: Owner, verdict: string, message: string): Omit<Cause, 'age'> {
+  const task = findTaskThatStoppedUpdate(entry)?.task ?? findPausingFailure(entry)
+  const slot = task && hasEndedByItself(task) && entry.slots.find(({ tasks }) => tasks.includes(task))
+  const context = slot && findSlotContext(state, slot, entry, cluster)
+  const isExplained = context && explainSlot(context).failures !== null && explainSlot(context).obstacle === ''
+  return isExplained ? formatExplanation(context, verdict) : { text: `${verdict}: ${message}` }
+}
+
+/** ` from api:2`, if the update that has failed had another image. */
+function formatTriedImage(entry: ClusterService): string {
+  const image = formatShortImage(findTaskThatStoppedUpdate(entry)?.task.image ?? entry.service.image)
+  return image === formatShortImage(entry.service.image) ? '' : ` from ${image}`
 }
 
 /** For the findings that no slot explains. `needsReason`: no broken slot gives a reason, so the text of an update has it. */
-function explainOther(state: State, finding: Finding, entry: ClusterService, needsReason: boolean): Cause | null {
+function explainOther(finding: Finding, owner: Owner, needsReason: boolean): Cause | null {
+  const { state, entry } = owner
   const since = (time: number) => measureAge(state, time)
   switch (finding.kind) {
     case 'update-stalled': {
@@ -57,17 +103,17 @@ function explainOther(state: State, finding: Finding, entry: ClusterService, nee
       return { text, age: since(finding.since) }
     }
     case 'update-paused': {
-      const reason = findUpdateStop(entry).kind === 'message' ? 'a new task failed' : finding.message
-      const text = `${finding.isRollback ? 'rollback' : 'update'} paused${needsReason ? `: ${reason}` : ''}`
-      return { text, age: since(findStopTime(entry)) }
+      const verdict = `${finding.isRollback ? 'rollback' : 'update'} paused`
+      const message = findUpdateStop(entry).kind === 'message' ? 'a new task failed' : finding.message
+      const words = needsReason ? explainUpdateStop(owner, verdict, message) : { text: verdict }
+      return { ...words, age: since(findStopTime(entry)) }
     }
-    case 'update-rolled-back':
+    case 'update-rolled-back': {
+      const verdict = `${finding.isDone ? 'rolled back' : 'rolling back'}${formatTriedImage(entry)}`
       return needsReason
-        ? {
-            text: `${finding.isDone ? 'rolled back' : 'rolling back'}: ${finding.message}`,
-            age: since(findStopTime(entry)),
-          }
+        ? { ...explainUpdateStop(owner, verdict, finding.message), age: since(findStopTime(entry)) }
         : null
+    }
     case 'short':
       return needsReason ? { text: 'Swarm has not created its tasks', age: null } : null
     case 'stop-overdue':
@@ -93,41 +139,14 @@ function explainOther(state: State, finding: Finding, entry: ClusterService, nee
 const findStopTime = (entry: ClusterService): number =>
   findTaskThatStoppedUpdate(entry)?.task.stateAt ?? entry.service.update?.startedAt ?? entry.service.updatedAt
 
-export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, cluster: Cluster): string {
-  const formatCause = (one: Slot) => formatShortageCause({ service, slots: [one] }, cluster)
-  const stuck = findTaskStuckOnError(slot)
-  if (stuck !== null) {
-    // A narrow line would cut the error before its reason.
-    const cause = explainError(stuck, cluster).cause || shortenTaskError(stuck.error)
-    return `${slot.isRunning ? 'update waits' : `stays ${capitalise(stuck.state)}`}: ${cause}`
-  }
-  const blocker = findReplacementBlocker(slot)
-  if (blocker !== null) return `update waits: ${formatCause({ ...slot, downReason: blocker })}`
-  if (slot.idleReason !== null) return 'its next run is overdue'
-  const reason = findCurrentDownReason(slot, cluster.snapshot.takenAt)
-  if (
-    reason?.kind === 'ended' &&
-    isTerminal(reason.state) &&
-    cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS
-  ) {
-    const hasCause = reason.error !== '' || reason.state === 'complete'
-    return `not restarted${kind === 'job' ? ' for now' : ''}: ${hasCause ? shortenTaskError(formatFailureReason(reason)) : `its task ended as ${reason.state}`}`
-  }
-  // A slot in a crash loop runs between two failures.
-  const isFailing = reason === null || reason.kind === 'failing'
-  const failed = isFailing ? slot.tasks.find(task => hasEndedUnexpectedly(task, kind)) : undefined
-  if (failed !== undefined) return shortenTaskError(formatFailureReason(describeTaskEnd(failed, service)))
-  return formatCause(slot) || `${slot.name} has no running task`
-}
-
 /** `since`: by the swarm's clock. */
-type Trouble = { readonly failures: number; readonly since: number; readonly isMinimum: boolean }
+type Trouble = { readonly since: number; readonly isMinimum: boolean }
 
-const summarizeSlots = memoizeLast((problem: BrokenObject, entry: ClusterService, history: TaskHistory): Trouble => {
+const findTroubleStart = memoizeLast((problem: BrokenObject, entry: ClusterService, history: TaskHistory): Trouble => {
   const tasksBySlot = observedTasksBySlot(history, entry)
   return problem.slots
     .map(slot => measureTrouble(slot, tasksBySlot.get(slot.key) ?? [], entry))
-    .reduce((all, one) => ({ ...(one.since < all.since ? one : all), failures: all.failures + one.failures }))
+    .reduce((first, one) => (one.since < first.since ? one : first))
 })
 
 function measureTrouble(slot: Slot, observed: readonly ObservedTask[], { service, kind }: ClusterService): Trouble {
@@ -138,7 +157,7 @@ function measureTrouble(slot: Slot, observed: readonly ObservedTask[], { service
   // The scheduler dates a pending task again whenever its reason changes.
   const since =
     reason?.kind === 'pending' ? slot.liveTask?.createdAt : reason !== null && 'since' in reason ? reason.since : null
-  return { failures: 0, since: since ?? service.updatedAt, isMinimum: false }
+  return { since: since ?? service.updatedAt, isMinimum: false }
 }
 
 /** The latest series of failures; `null` if there is none. */
@@ -148,7 +167,7 @@ const measureEpisode = memoizeLast(
     const series = selectLatestCause(findFailureSeries(tasks, { service, kind }), 'episode')
     const first = series.at(-1)
     if (first === undefined) return null
-    return { failures: series.length, since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
+    return { since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
   },
 )
 

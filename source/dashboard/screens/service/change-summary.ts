@@ -1,23 +1,28 @@
 /* The last change of a service in a few words: for the why page, the events, and a service without tasks. */
 
 import { memoize } from '../../../basics/memoize.ts'
-import { explainValues, joinMounts, listSettingChanges } from '../../../operations/consequences/setting-changes.ts'
+import {
+  explainValues,
+  joinMounts,
+  listSettingChanges,
+  replaceNetworkId,
+} from '../../../operations/consequences/setting-changes.ts'
 import { formatAgeInMinutes } from '../../../swarm/cluster/docker-format.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
 import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
 import type { SettingChange } from '../../../swarm/snapshot/diff-specs.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
-import { swarmNow } from '../../state/clock.ts'
-import type { State } from '../../state/state.ts'
-import { findShownService } from '../shown-service.ts'
 
 /** `recorded`: for the clipboard, without the values that may be secrets. */
-type ChangeSummary = { readonly text: string; readonly recorded: string }
+export type ChangeSummary = { readonly text: string; readonly recorded: string }
 
 /** `image web 1 → 2, memory limit 64 MiB → 128 MiB`. `null` if no setting has changed. Untrusted text. */
-export function summariseLastChange(service: Service, networks: readonly Network[]): ChangeSummary | null {
-  const lines = listLastChanges(service)
+export function summariseChanges(
+  changes: readonly SettingChange[],
+  networks: readonly Network[],
+): ChangeSummary | null {
+  const lines = changes
     .map(change => replaceNetworkId(change, networks))
     .map(change => explainValues(change.title, change))
   if (lines.length === 0) return null
@@ -43,21 +48,4 @@ export const findChangeTime = ({ update, updatedAt }: Service): number => update
 export function formatTimeAtZero(service: Service, now: number): string {
   const isEarlier = service.hasPreviousSpec && isScaledToZero(readPreviousVersion(service))
   return `${formatAgeInMinutes(findChangeTime(service), now)}${isEarlier ? ' or earlier' : ''}`
-}
-
-/** The text of a panel that lists no task of the shown service. */
-export function explainNoTasks(state: State): string {
-  const service = findShownService(state)?.service
-  return service && isScaledToZero(service)
-    ? `Scaled to 0 replicas ${formatTimeAtZero(service, swarmNow(state))}`
-    : 'No tasks yet'
-}
-
-/** Specs refer to networks by ID. The title shows the name instead. */
-export function replaceNetworkId(setting: SettingChange, networks: readonly Network[]): SettingChange {
-  const { title, listItem } = setting
-  const name = listItem?.field === 'Networks' ? networks.find(({ id }) => id === listItem.name)?.name : undefined
-  return listItem === null || name === undefined
-    ? setting
-    : { ...setting, title: title.replace(listItem.name, () => name) }
 }

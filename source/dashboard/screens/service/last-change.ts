@@ -1,6 +1,6 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
-import { listSettingChanges } from '../../../operations/consequences/setting-changes.ts'
+import { listSettingChanges, replaceNetworkId } from '../../../operations/consequences/setting-changes.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { wasRolledBack } from '../../../swarm/cluster/versions.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
@@ -15,7 +15,6 @@ import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 import { formatMaskHint, isRevealed } from '../inspect/inspected-document.ts'
 import { findShownService } from '../shown-service.ts'
-import { replaceNetworkId } from './change-summary.ts'
 
 /**
  * The page about the last change of a service's spec. It uses the reading: an inspected service has default values in

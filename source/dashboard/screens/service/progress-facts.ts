@@ -36,7 +36,7 @@ import {
   findStalledUpdate,
   type StalledUpdate,
 } from '../../../swarm/cluster/updates.ts'
-import { explainError } from '../../../swarm/errors/explain-error.ts'
+import { formatErrorCause } from '../../../swarm/errors/explain-error.ts'
 import { hasFailed } from '../../../swarm/life/outcome.ts'
 import { stateRank } from '../../../swarm/rules/task-states.ts'
 import { isPausedState } from '../../../swarm/rules/update-states.ts'
@@ -159,7 +159,7 @@ function causeFacts(entry: ClusterService, cluster: Cluster): readonly Fact[] {
       ? explainStoppedUpdate(entry, cluster)
       : `${failure.name} ${formatTaskFailure(failure.task, cluster)}`
   const newest = findPausingFailure(entry)
-  const cause = newest === null ? '' : explainError(newest, cluster).cause
+  const cause = newest === null ? '' : formatErrorCause(newest, cluster)
   return factList('cause', [
     ...(text === '' ? [] : [{ name: 'failure', parts: [span(text, DANGER)] }]),
     ...(cause === '' ? [] : [{ name: 'explanation', parts: [span(cause)] }]),

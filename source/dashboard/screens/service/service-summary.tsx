@@ -16,6 +16,7 @@ import { findSuspectPeer } from '../../../swarm/cluster/down-peers.ts'
 import { hasNoNode } from '../../../swarm/cluster/placement.ts'
 import { findUnplacedReplacements, formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
+import { findUpdateStop, formatUpdateStop } from '../../../swarm/cluster/update-progress.ts'
 import {
   describeUpdate,
   findStalledUpdate,
@@ -42,7 +43,6 @@ import type { SummaryPane } from '../panels/panel.ts'
 import { Summary } from '../panels/panes.tsx'
 import { problemsOf } from '../problems/problems.ts'
 import { findShownService } from '../shown-service.ts'
-import { explainStopBriefly, isErrorExplained } from '../slot/explained-error.ts'
 import { findWaysToFinish, formatWaysToFinish } from './finish-update.ts'
 import { findLoad, loadRow } from './service-load.ts'
 
@@ -117,7 +117,7 @@ function updateRow(entry: ClusterService, cluster: Cluster, state: State): Row {
     way => way !== 'roll-back' || hasRollbackFix(entry.service.id, state),
   )
   const keys = formatWaysToFinish(ways, listChangeBindings(state))
-  const reason = explainUpdate(entry, cluster, problem, state)
+  const reason = explainUpdate(entry, cluster, problem)
   const isFailing = problem === 'failing' && findSuspectPeer(entry, cluster) === null
   const change = update.state === 'completed' ? 'update' : 'rollback'
   return [
@@ -134,23 +134,12 @@ function ageOfUpdate({ startedAt, completedAt }: ServiceUpdateStatus, counts: st
   return startedAt === null ? '' : `, started ${formatAge(startedAt, now)}`
 }
 
-function explainUpdate(
-  entry: ClusterService,
-  cluster: Cluster,
-  problem: UpdateDescription['problem'],
-  state: State,
-): string {
-  if (problem === 'failing') {
-    const cause = formatShortageCause(entry, cluster)
-    const isExplained = entry.slots.some(
-      ({ downReason }) => downReason?.kind === 'failing' && isErrorExplained(state, downReason.error),
-    )
-    return isExplained ? '' : shortenTaskError(cause)
-  }
+function explainUpdate(entry: ClusterService, cluster: Cluster, problem: UpdateDescription['problem']): string {
+  if (problem === 'failing') return shortenTaskError(formatShortageCause(entry, cluster))
   if (problem === 'blocked')
     return findUnplacedReplacements(entry).length > 0 ? 'no node accepts the new task' : "the new task can't start"
   const stalled = problem === 'stalled' ? findStalledUpdate(entry, cluster) : null
-  return stalled === null
-    ? explainStopBriefly(entry, cluster, error => isErrorExplained(state, error))
-    : formatNoProgress(stalled, cluster.snapshot.takenAt)
+  if (stalled !== null) return formatNoProgress(stalled, cluster.snapshot.takenAt)
+  const stop = findUpdateStop(entry, cluster)
+  return formatUpdateStop(stop.kind === 'task' ? { ...stop, error: shortenTaskError(stop.error) } : stop)
 }

@@ -1,27 +1,11 @@
 /* The container of a failed task has facts that the managers lack: the output of its health check, and whether it ran out of memory. */
 
-import { EXIT_SIGKILL } from '../../../basics/exit-codes.ts'
 import { createFailureKey } from '../../../swarm/cluster/failures.ts'
-import { hasEndedBadly } from '../../../swarm/cluster/service-kind.ts'
-import { UNHEALTHY_ERROR } from '../../../swarm/life/outcome.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
 import { QUIET, STRONG } from '../../../text/theme/theme.ts'
 import { type Fact, factList } from '../../components/facts/fact.ts'
-import type { State } from '../../state/state.ts'
-import { findShownService, findShownSlot } from '../shown-service.ts'
 import type { SlotContext } from './slot-context.ts'
-
-/** The last failed task of the shown slot, if its container may settle the cause and has not been read. */
-export function listUnreadTasks(state: State): readonly Task[] {
-  const [slot, service] = [findShownSlot(state), findShownService(state)]
-  if (slot === null || service === null || state.past !== null) return []
-  const task = slot.tasks.find(one => hasEndedBadly(one, service.kind))
-  if (task === undefined || task.containerId === '' || state.swarm.containerEnds.has(task.id)) return []
-  // A program that its health check has stopped can exit with 0.
-  const mayShowCause = task.state === 'complete' || task.exitCode === EXIT_SIGKILL || UNHEALTHY_ERROR.test(task.error)
-  return mayShowCause ? [task] : []
-}
 
 /** Adds the end of its container to a task. Until that is read, the last equal failure stands in, so that the page does not jump. */
 export function withContainerEnd(task: Task, { tasks, containers }: SlotContext): Task {

@@ -1,96 +1,107 @@
+import { formatShellCommand } from '../../../basics/shell-command.ts'
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { logDriverRemedy } from '../../../operations/remedies/remedies-for-service.ts'
-import type { ResourceRef } from '../../../swarm/api/references.ts'
-import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import type { LogTailRef } from '../../../swarm/api/references.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { createFailureKey } from '../../../swarm/cluster/failures.ts'
 import { discardsLog, explainLogDriver } from '../../../swarm/cluster/log-driver.ts'
 import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
 import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { hasFailedToStart } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
-import { findLastErrorLine, type LogTail } from '../../../swarm/logs/tail.ts'
+import { findLastErrorLine } from '../../../swarm/logs/tail.ts'
+import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
 import { QUIET, STRONG } from '../../../text/theme/theme.ts'
 import { type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
+import { swarmNow } from '../../state/clock.ts'
 import { keyHint } from '../../state/key-hints.ts'
+import { isStale } from '../../state/last-known.ts'
 import type { Resource } from '../../state/observations.ts'
-import { findResource } from '../../state/resource.ts'
-import { currentView } from '../../state/screen.ts'
-import { findObservedTasks } from '../../state/slot-tasks.ts'
+import { findResource, tailOf } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 import { explainMissingLogs } from '../logs/log-problems.ts'
-import { findShownService } from '../shown-service.ts'
-import { fixFacts } from './advice.ts'
-import { countFreeRows, takeUntilFixes } from './why-size.ts'
-
-/** Inserts the last log lines of the newest failed task below its failure. `facts`: the explanation of the slot. */
-export function insertLastLines(state: State, facts: readonly Fact[]): readonly Fact[] {
-  const failure = findFailure(state, facts)
-  if (failure === null) return facts
-  const { factIndex } = failure
-  // Without a fix, only the state of the service may be pushed out of sight. The summary shows it too.
-  const untilFixes = takeUntilFixes(facts)
-  const kept = untilFixes.length > 0 ? untilFixes : facts.slice(0, -1)
-  const freeRows = factIndex < kept.length ? countFreeRows(state, kept) : Number.POSITIVE_INFINITY
-  return facts.toSpliced(factIndex + 1, 0, ...logFacts(state, facts, failure, freeRows))
-}
-
-/** The log that `insertLastLines` needs. A log that cannot be read is not requested: the call could hang. */
-export function listNeededLogs(state: State, facts: readonly Fact[]): readonly ResourceRef[] {
-  const failure = findFailure(state, facts)
-  return failure === null || explainUnreadable(failure) !== null ? [] : [tailRef(failure.latest.task)]
-}
-
-/** `latest`: the newest failed task that ran. `tasks`: all of them, newest first. `factIndex`: the row of its failure. */
-type Failure = {
-  readonly latest: ObservedTask
-  readonly tasks: readonly Task[]
-  readonly factIndex: number
-  readonly service: ClusterService
-  readonly cluster: Cluster
-}
-
-/** `null` if the page shows no failure of a task that ran, and in the past, because log lines are not recorded. */
-function findFailure(state: State, facts: readonly Fact[]): Failure | null {
-  const { ref } = currentView(state).screen
-  const service = findShownService(state)
-  const cluster = state.swarm.reading?.cluster
-  if (state.past !== null || ref?.kind !== 'slot' || service === null || cluster === undefined) return null
-  const failed = findObservedTasks(state, service, ref.slot).filter(
-    ({ task }) => hasEndedUnexpectedly(task, service.kind) && !hasFailedToStart(task),
-  )
-  const [latest] = failed
-  if (latest === undefined) return null
-  const factId = latest.task.state === 'complete' ? 'ended' : `failed-${createFailureKey(latest.task)}`
-  const factIndex = facts.findIndex(({ id }) => id === factId)
-  return factIndex < 0 ? null : { latest, tasks: failed.map(({ task }) => task), factIndex, service, cluster }
-}
+import { foldedRemedyFacts } from '../problems/advice-facts.ts'
+import { explainSlot } from './explanation.ts'
+import type { SlotContext } from './slot-context.ts'
+import { countFreeRows } from './why-size.ts'
 
 /**
- * Nothing moves when the next attempt fails: the lines of the previous attempt stay until the new ones arrive, and the
- * rows are as many as the longest of the recent logs needs.
+ * The last lines of the log. Nothing moves when the next attempt fails: the lines of the previous attempt stay until the new
+ * ones arrive, and the rows are as many as the longest of the recent logs needs. `kept`: these facts must stay in sight.
  */
-function logFacts(state: State, facts: readonly Fact[], failure: Failure, freeRows: number): readonly Fact[] {
-  const answers = failure.tasks.flatMap(task => {
+export function logFacts(state: State, context: SlotContext, kept: readonly Fact[]): readonly Fact[] {
+  const tasks = listLoggedTasks(state, context)
+  const [latest] = tasks
+  if (latest === undefined) return []
+  const answers = tasks.flatMap(({ task }) => {
     const resource = findResource(state, tailRef(task))
     const isAnswered = resource !== null && (resource.value ?? resource.problem) !== null
     return isAnswered ? [{ task, resource }] : []
   })
   const [answer] = answers
-  const unreadable = answer?.task === failure.latest.task ? null : explainUnreadable(failure)
-  if (unreadable !== null) return [noteFact(unreadable), ...logDriverFacts(failure)]
+  const unreadable = answer?.task === latest.task ? null : explainUnreadable(latest, context.cluster)
+  if (unreadable !== null) return [noteFact(unreadable), ...logDriverFacts(latest.task, context)]
   if (answer === undefined) return [noteFact('Reading the last lines…')]
-  const tails = answers.map(({ resource }) => measureTail(state, facts, tailOf(resource).lines))
-  const height = Math.max(1, Math.min(freeRows, Math.max(...tails.map(({ rows }) => rows))))
+  const { task, resource } = answer
+  const tails = answers.map(one => measureTail(state, kept, tailOf(one.resource).lines))
   const [tail] = tails as [MeasuredTail]
-  const note = tail.lines.length > 0 ? '' : explainNoLines(state, answer.resource, answer.task, failure.cluster)
-  const opens = { kind: 'logs', ref: { kind: 'task', id: answer.task.id } } as const
-  const rows = factList(
+  const note =
+    tail.lines.length === 0
+      ? explainNoLines(state, resource, task, context.cluster)
+      : formatLogAge(task, context, swarmNow(state))
+  const noteLines = note === '' ? [] : [{ parts: [span(note, QUIET)] }]
+  const wanted = Math.max(...tails.map(({ rows }) => rows)) - Number(tail.lines.length === 0)
+  const height = Math.max(Math.min(1, tail.rows), Math.min(wanted, countFreeRows(state, kept) - noteLines.length))
+  const opens = { kind: 'logs', ref: { kind: 'task', id: task.id } } as const
+  // These lines are only for the screen.
+  const copies = formatShellCommand(['docker', 'service', 'logs'], [task.id])
+  return factList(
     LABEL,
-    fitLines(tail, height).map((line, index) => ({ ...line, name: String(index), opens })),
+    [...noteLines, ...fitLines(tail, height)].map((line, index) => ({ ...line, name: String(index), opens, copies })),
   )
-  return note === '' ? rows : rows.with(0, { ...noteFact(note), opens })
+}
+
+/** The newest log that explains the slot. A log that cannot be read is not requested: the call could hang. */
+export function findReadableLog(state: State, context: SlotContext): readonly LogTailRef[] {
+  const [latest] = listLoggedTasks(state, context)
+  return latest === undefined || explainUnreadable(latest, context.cluster) !== null ? [] : [tailRef(latest.task)]
+}
+
+export const tailRef = (task: Task): LogTailRef => ({
+  kind: 'log-tail',
+  taskId: task.id,
+  serviceId: task.serviceId,
+  end: isTerminal(task.state) ? `${task.template.unforcedVersion} ${createFailureKey(task)}` : null,
+})
+
+/**
+ * The tasks of the failing version whose program has run, newest first. Without failures, the task that runs or has completed.
+ * The past has none, because log lines are not recorded.
+ */
+function listLoggedTasks(state: State, context: SlotContext): readonly ObservedTask[] {
+  if (state.past !== null) return []
+  const { service, slot, tasks } = context
+  const { task: explained, failures } = explainSlot(context)
+  const failed = tasks.filter(
+    ({ task }) =>
+      failures !== null &&
+      task.template.unforcedVersion === explained?.template.unforcedVersion &&
+      hasEndedUnexpectedly(task, service.kind) &&
+      !hasFailedToStart(task),
+  )
+  if (explained !== null || isStale(state)) return failed
+  const last = slot.idleReason === null ? slot.runningTasks[0] : slot.tasks.find(({ state }) => state === 'complete')
+  return tasks.filter(({ task }) => task === last)
+}
+
+/** `''` for the log of a task that runs, or that shows the present failure. */
+function formatLogAge(task: Task, context: SlotContext, now: number): string {
+  const { isFailing, failures } = explainSlot(context)
+  const isPresent = failures === null || (isFailing && createFailureKey(task) === failures.key)
+  return isPresent ? '' : `Of the task that failed ${formatAge(task.stateAt, now)}:`
 }
 
 /** `errorIndex`: of the last line with an error, or -1. That line wraps to `errorRows`. `rows`: for it and the last lines. */
@@ -134,12 +145,12 @@ const LABEL = 'log'
 /** Has the ID of the first line, so that the selection stays when lines replace the note. */
 const noteFact = (text: string): Fact => ({ id: `${LABEL} 0`, label: LABEL, parts: [span(text, QUIET)] })
 
-function logDriverFacts({ latest, service: { service }, cluster }: Failure): readonly Fact[] {
-  if (!discardsLog(latest.task) || !discardsLog(service.settings)) return []
-  return fixFacts(guardRemedies([logDriverRemedy(service, cluster)], cluster), '')
+function logDriverFacts(task: Task, { service: { service }, cluster }: SlotContext): readonly Fact[] {
+  if (!isTerminal(task.state) || !discardsLog(task) || !discardsLog(service.settings)) return []
+  return foldedRemedyFacts(guardRemedies([logDriverRemedy(service, cluster)], cluster), '')
 }
 
-function explainUnreadable({ latest: { task, removedAt }, cluster }: Failure): string | null {
+function explainUnreadable({ task, removedAt }: ObservedTask, cluster: Cluster): string | null {
   const setting = explainLogDriver(task, cluster)
   if (setting !== null) return `No lines: ${setting}`
   const entry = cluster.nodeById.get(task.nodeId)
@@ -163,12 +174,8 @@ function explainNoLines(state: State, resource: Resource, task: Task, cluster: C
   if (problem?.kind === 'http' && problem.status === 404) return 'Deleted with its task'
   if (problem !== null) return `${explainEngineProblem(problem)}${retry}`
   if (missingLogs !== '') return `${explainMissingLogs(missingLogs, state)}${retry}`
-  return `Empty, or its container was removed from ${node}`
+  return isTerminal(task.state) ? `Empty, or its container was removed from ${node}` : 'Empty'
 }
 
 /** A small terminal keeps room for facts that come and go with each attempt. */
 const maxLines = ({ ui }: State): number => (ui.size.rows < 30 ? 3 : 6)
-
-const tailRef = ({ id }: Task): ResourceRef => ({ kind: 'log-tail', taskId: id })
-
-const tailOf = ({ value }: Resource): LogTail => (value as LogTail | null) ?? { lines: [], missingLogs: '' }

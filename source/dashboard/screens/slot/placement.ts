@@ -1,5 +1,8 @@
+/* The nodes and networks that a task waits for. */
+
 import { formatCores } from '../../../basics/amounts.ts'
 import { listNames } from '../../../basics/name-lists.ts'
+import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { Cluster, ClusterNode, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findReplacementBlocker } from '../../../swarm/cluster/down-reason.ts'
 import { formatGibibytes, formatPlacementObstacle } from '../../../swarm/cluster/format-obstacle.ts'
@@ -7,10 +10,11 @@ import { findPlacementObstacle, findPlacementObstacles } from '../../../swarm/cl
 import { readTaskNeeds } from '../../../swarm/cluster/scheduler-view.ts'
 import type { PlacementObstacle, TaskNeeds } from '../../../swarm/rules/scheduler-filters.ts'
 import { holdsResources } from '../../../swarm/rules/task-states.ts'
+import type { Network } from '../../../swarm/snapshot/network.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import { span } from '../../../text/row.ts'
-import { QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
-import type { Fact } from '../../components/facts/fact.ts'
+import { DANGER, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
+import { type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { SlotContext } from './slot-context.ts'
 
@@ -38,7 +42,7 @@ export function slotPlacementFacts({ service: { service }, slot, cluster }: Slot
     const { node, label, text, holders } = first
     const names = members.map(member => member.node.name)
     return {
-      id: `${NODES_ID}${text}${holders}`,
+      id: `nodes-${text}${holders}`,
       label,
       parts: [
         span(listNames(names, MAX_NAMED_NODES), STRONG),
@@ -76,8 +80,6 @@ function formatHolders(
 }
 
 const MAX_NAMED_HOLDERS = 2
-/** Begins the ID of each of these facts. */
-export const NODES_ID = 'nodes-'
 const MAX_NAMED_NODES = 8
 const UNSUITABLE = 'unsuitable'
 
@@ -94,7 +96,7 @@ function explainNoObstacle({ node }: ClusterNode, needs: TaskNeeds, { snapshot }
 }
 
 /** A global service runs one task on each node that is ready, active and suitable. `null` without an obstacle. */
-export function explainObstacle(service: Service, slot: Slot, cluster: Cluster): string | null {
+export function explainNodeObstacle(service: Service, slot: Slot, cluster: Cluster): string | null {
   const node = cluster.nodeById.get(slot.key)
   if (node === undefined) return `${slot.name} is not needed: its node is no longer in the swarm`
   const obstacle = findPlacementObstacle(node, service, slot.tasks[0] ?? null, cluster)
@@ -109,4 +111,50 @@ export function explainObstacle(service: Service, slot: Slot, cluster: Cluster):
     default:
       return null
   }
+}
+
+/**
+ * The networks that a task in state New waits for, with their free addresses. A taken port is not visible here.
+ * Source: moby/swarmkit manager/allocator/network.go (allocateTask)
+ */
+export const networkFacts = (context: SlotContext): readonly Fact[] =>
+  factList(
+    'networks',
+    findNetworks(context).map(({ target, network, use }): FactLine => {
+      const opens = { kind: 'inspect', ref: { kind: 'network', id: network?.id ?? target } } as const
+      if (network === null) {
+        // The list has no entry for a node's own networks, such as host.
+        return { name: target, parts: [span(`${target} was removed, or is the network host`, WARNING)] }
+      }
+      return { name: target, parts: [use === null ? span(network.name) : addressUsePiece(use)], opens }
+    }),
+  )
+
+/** A network without free addresses certainly keeps the task in state New. */
+export const hasExhaustedNetwork = (context: SlotContext): boolean =>
+  findNetworks(context).some(({ use }) => use?.free === 0)
+
+/** `network`: `null` if the list has no network with this ID or name. */
+type TargetNetwork = {
+  readonly target: string
+  readonly network: Network | null
+  readonly use: AddressUse | null
+}
+
+function findNetworks({ service, slot, networks, cluster }: SlotContext): readonly TargetNetwork[] {
+  if (slot.liveTask?.state !== 'new' || networks === null) return []
+  const uses = findAddressUse(networks, cluster)
+  const { networks: serviceNetworks, ports } = service.service
+  const ingress = ports.some(({ mode }) => mode === 'ingress') ? networks.filter(({ isIngress }) => isIngress) : []
+  return [...serviceNetworks, ...ingress.map(({ id }) => id)].map(target => {
+    const network = networks.find(({ id, name }) => id === target || name === target) ?? null
+    return { target, network, use: network === null ? null : (uses.get(network.id) ?? null) }
+  })
+}
+
+function addressUsePiece({ name, subnets, total, free, isEstimated }: AddressUse) {
+  const where = `${name} (${subnets.join(', ')})`
+  if (free === 0) return span(`${where} has no free address`, DANGER)
+  if (free === Number.POSITIVE_INFINITY) return span(`${where} has free addresses`)
+  return span(`${where}: ${isEstimated ? 'about ' : ''}${free} of ${total} addresses free`)
 }

@@ -3,10 +3,10 @@ import { explainAbsence } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
-import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
+import { explainKillAtStop, explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { createFailureKey, formatFailureCount, formatFailureTiming } from '../../../swarm/cluster/failures.ts'
-import { describeTaskEnd, formatFailureReason, shortenTaskError } from '../../../swarm/cluster/task-end.ts'
-import { explainError } from '../../../swarm/errors/explain-error.ts'
+import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
+import { formatErrorCause } from '../../../swarm/errors/explain-error.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
@@ -15,7 +15,7 @@ import { cutRows } from '../../../text/command.ts'
 import type { Passage, Prose } from '../../../text/passage.ts'
 import type { Row } from '../../../text/row.ts'
 import { DANGER, downReasonLook, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
-import { type Area, BORDER_COLUMNS } from '../../components/area.ts'
+import { type Area, BORDER_COLUMNS, TABLE_ROWS } from '../../components/area.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { FOOTER_MARGINS } from '../../components/panel.tsx'
 import { swarmNow } from '../../state/clock.ts'
@@ -23,7 +23,8 @@ import { findKnownUntil } from '../../state/last-known.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
-import { isErrorExplained } from '../slot/explained-error.ts'
+import { explainSlot } from '../slot/explanation.ts'
+import { findFocusedContext, isErrorExplained } from '../slot/shown-slot.ts'
 import { describeTaskTrend, explainMissingMemory } from '../usage/task-usage.ts'
 import { explainMissingUsage } from '../usage/usage-table.ts'
 import { groupRecentFailures } from './failure-groups.ts'
@@ -40,8 +41,13 @@ type TaskFooter = {
 export function useTaskFooter(selected: TaskRow | null, area: Area): TaskFooter {
   const state = useDashboardState()
   const { layOut } = useTypesetter()
-  if (selected === null || area.height < MIN_HEIGHT_WITH_REASONS) return { reasons: [], usage: [] }
+  if (selected === null) return { reasons: [], usage: [] }
   const reasons = listReasons(state, selected).map(reason => layOut([reason], area.width - BORDER_COLUMNS))
+  if (area.height < MIN_HEIGHT_WITH_REASONS) {
+    // On the why page, the engine's error is worth more than further tasks.
+    const [error = []] = findFocusedContext(state) === null ? [] : reasons
+    return { reasons: error.length < area.height - TABLE_ROWS ? error : [], usage: [] }
+  }
   if (reasons.length === 0) {
     const width = area.width - FOOTER_MARGINS
     return {
@@ -94,8 +100,14 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
   }
   const end = describeTaskEnd(task, service?.service ?? null)
   const failure = formatFailureReason(end)
-  // The panel above has the whole error, its cause and its count.
-  if (isErrorExplained(state, task.error)) return [{ text: `${name}: ${shortenTaskError(failure)}`, look: PLAIN }]
+  const kill = explainKillAtStop(task)
+  if (kill !== '') return [{ text: `${name}: ${kill}`, look: PLAIN }]
+  // The page above has the state, the cause and the count. It quotes the error only if nothing explains it.
+  const page = findFocusedContext(state)
+  if (page !== null && (task === slot?.liveTask || isErrorExplained(state, task.error))) {
+    const { error, cause } = explainSlot(page)
+    return ['', error, cause].includes(task.error) ? [] : [{ text: `${name}: ${task.error}`, look: PLAIN }]
+  }
   const look = hasFailedOrWasLost(task) ? DANGER : WARNING
   const isExplained = why === null || why.kind === 'failing' || (why.kind === 'pending' && why.error === task.error)
   const ofTask =
@@ -126,7 +138,7 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
 function explainEnded(task: Task, service: Service | null, cluster: Cluster): readonly Prose[] {
   const { meaning, causes } = explainTaskState(task, { service, node: formatNodeName(task.nodeId, cluster) })
   if (meaning === '') return []
-  const { cause } = explainError(task, cluster)
+  const cause = formatErrorCause(task, cluster)
   const text = `${capitalise(task.state)}: ${cause || `${meaning}${causes && `; usually ${causes}`}`}`
   return [{ text, look: PLAIN }]
 }

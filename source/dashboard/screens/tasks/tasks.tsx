@@ -3,6 +3,7 @@ import { capitalise } from '../../../basics/text.ts'
 import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
 import { formatImage, formatPorts, formatTaskState, TASK_STATE_WIDTH } from '../../../swarm/cluster/docker-format.ts'
 import { describeTaskEnd, shortenTaskError } from '../../../swarm/cluster/task-end.ts'
+import { hasFailedToStart } from '../../../swarm/life/outcome.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { removeDigest } from '../../../swarm/rules/images.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
@@ -26,8 +27,8 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatTaskProblem } from '../problems/explain-problem.ts'
-import { explainNoTasks } from '../service/change-summary.ts'
-import { findShownService } from '../shown-service.ts'
+import { explainNoTasks, findShownService } from '../shown-service.ts'
+import { isErrorExplained } from '../slot/shown-slot.ts'
 import { drawTaskUsage } from '../usage/task-usage.ts'
 import { isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
 import { useTaskFooter } from './task-footer.ts'
@@ -235,7 +236,9 @@ function drawError({ task, isHistory }: TaskRow, { state, isNarrow }: CellContex
   if (task.error === '' && task.serviceId !== '' && service === null) return span('service removed', QUIET)
   const look = isHistory || isPastFailure(state, task) ? QUIET : PLAIN
   if (describeTaskEnd(task, service).isProbablyUnhealthy) return span('probably unhealthy', look)
-  return span(isNarrow ? shortenError(task) : task.error, look)
+  // The why page has the whole error below the selected task.
+  if (isErrorExplained(state, task.error) && hasFailedToStart(task)) return span('did not start', look)
+  return span(isNarrow || currentView(state).screen.kind === 'slot' ? shortenError(task) : task.error, look)
 }
 
 /** Returns `exit code 137`. If `task: non-zero exit (137)` were cut at its end, the code would be lost. */

@@ -43,13 +43,13 @@ const paused: Partial<ApiReading> = {
 describe('w on a service whose replicas all run', () => {
   test('says why its update is paused, and how to finish it', () => {
     const app = appWith(paused, {}, { screen: 'services' }).press('w')
-    assert.match(frameOf(app.state), /Why: web\.1.*log +Reading.*docker service rollback web.*update +paused/s)
+    assert.match(frameOf(app.state), /Why: web\.1.*The update is paused.*log +Reading.*docker service rollback web/s)
     const facts = progressFacts(app.state)
     assert.deepEqual(textsUnder(facts, 'cause'), ['web.1 failed on w1: task: non-zero exit (1)'])
     assert.deepEqual(textsUnder(facts, 'fix'), [
       'Roll back first, if the previous version has worked (u)',
       'docker service rollback web',
-      'Or resume it once the cause is fixed (U)',
+      'Or resume the update once the cause is fixed (U)',
       '✗ Resumes the paused update of web: failing tasks may replace those that run',
       "▲ No rollback afterwards: web can't return to web:1",
       'docker service update web',
@@ -86,8 +86,36 @@ describe('w on a service whose replicas all run', () => {
     assert.deepEqual(textsUnder(progressFacts(app.state), 'last change'), ['2 d ago'])
   })
 
-  test('says that there are no problems where its update was completed', () => {
-    assert.equal(appWith(wellReading, {}, { screen: 'services' }).press('w').notice, 'No problems in api')
+  test('shows the service as it runs if it has no problem, and the key bar does not ask for that', () => {
+    const app = appWith(wellReading, {}, { screen: 'services' })
+    assert.doesNotMatch(frameOf(app.state), / w why /)
+    assert.match(frameOf(app.press('w').state), /Why: api\.1.*state +api\.1 is running/s)
+  })
+
+  test('opens nothing on a screen without a selected service', () => {
+    assert.equal(appWith(wellReading).press('6', 'w').notice, 'No problems in any service')
+  })
+})
+
+describe('w on a node that takes no tasks', () => {
+  const Global = { Global: {} }
+  const readingWith = (availability: string) => ({
+    nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', availability })],
+    services: [
+      ...['agent', 'old'].map(name => apiService({ name, mode: Global })),
+      apiService({ name: 'backup', mode: Global, constraints: ['node.role==manager'] }),
+    ],
+    tasks: [
+      ...['agent', 'old', 'backup'].map(service => apiTask({ service, node: 'm1' })),
+      ...(availability === 'pause' ? [apiTask({ service: 'old', node: 'w1' })] : []),
+    ],
+  })
+
+  test('names the global services that may run there and have no task', () => {
+    const paused = appWith(readingWith('pause'), {}, { screen: 'nodes' })
+    assert.equal(paused.press('end', 'w').notice, 'w1 is paused. 1 global service has no task there: agent')
+    const drained = appWith(readingWith('drain')).type(':why w1').press('enter')
+    assert.equal(drained.notice, 'w1 is drained. 2 global services have no task there: agent, old')
   })
 })
 

@@ -78,14 +78,14 @@ for (const keys of [['w'], [...':why', 'space', ...'web', 'enter']]) {
     const app = openServices(readingAfterRollback({ ...firstFailure, slot: 2 }))
       .press(...keys)
       .pass(0)
-    assert.match(frameOf(app.state), /failed +once on w1.*log +Reading.*update +rolled back/s)
+    assert.match(frameOf(app.state), /The update was rolled back.*Exit code 1, once on w1.*log +Reading/s)
     assert.ok(app.effects.some(one => one.kind === 'fetch' && one.ref.kind === 'log-tail' && one.ref.taskId === 'bad0'))
-    assert.match(frameOf(app.pass(180 * MINUTE_MS).state), /failed +once on w1/)
+    assert.match(frameOf(app.pass(180 * MINUTE_MS).state), /Exit code 1, once on w1/)
   })
 }
 
 test('a rollback without a failed task is no problem', () =>
-  assert.equal(openServices(readingAfterRollback()).press('w').notice, 'No problems in web'))
+  assert.match(frameOf(openServices(readingAfterRollback()).press('w').state), /state +web\.1 is running/))
 
 test('w on a healthy service explains the service that has a problem', () => {
   const { services = [], tasks = [] } = readingAfterRollback(firstFailure)
@@ -95,8 +95,8 @@ test('w on a healthy service explains the service that has a problem', () => {
     tasks: [...(wellReading.tasks ?? []), ...tasks],
   })
   assert.equal(app.press('w').notice, 'No problems in api. Showing web')
-  assert.match(frameOf(app.state), /update +rolled back/)
-  assert.match(frameOf(app.press('6', 'w').state), /update +rolled back/)
+  assert.match(frameOf(app.state), /The update was rolled back/)
+  assert.match(frameOf(app.press('6', 'w').state), /The update was rolled back/)
 })
 
 describe('a new task that exits with 0', () => {
@@ -123,7 +123,7 @@ describe('a new task that exits with 0', () => {
       const texts = [
         open().journal().join(),
         textsUnder(progressFacts(open().press('enter').state), 'cause').join(),
-        textsUnder(slotFacts(open().press('w').state), 'exited').join(),
+        textsUnder(slotFacts(open().press('w').state), 'cause').join(),
         frameOf(open().press('1').state).split('\n').slice(0, 4).join(),
       ]
       for (const text of texts) assert.equal(/health check|unhealthy/.test(text), isNamed, text)

@@ -152,7 +152,7 @@ describe('a key on a finding', () => {
       kind: 'lanes',
       ref: { kind: 'service', id: serviceIdOf('api') },
     })
-    assert.match(openDoctor(fields).press('down', 'w').notice, /No problems in api/)
+    assert.equal(openDoctor(fields).press('down', 'w').view.screen.kind, 'slot')
   })
 
   test('w on a pending slot explains why it is not running', () => {

@@ -33,7 +33,7 @@ const drawAt = (state: State, columns: number, rows: number, isAscii = false) =>
 test('problems are above all other panels, and a healthy swarm says that it has none', () => {
   const troubled = draw({ columns: 100, rows: 40, reading: troubledReading })
   assert.match(readPanels(troubled)[0].heading, /^Problems 5 /)
-  assert.ok(readRows(troubled, 'Problems').includes('▲ m3 60 min+ manager is down: heartbeat failure'), troubled)
+  assert.ok(readRows(troubled, 'Problems').includes('▲ m3 60 min+ manager is down'), troubled)
   assert.equal(readRows(draw({}), 'Problems')[0], '√ No problems')
 })
 
@@ -243,22 +243,19 @@ describe('the problems', () => {
   })
 
   test('Enter on a slot that runs again explains its failure', () => {
-    const crash = { state: 'failed', error: 'task: non-zero exit (7)', stateAgoMs: 9_000 }
+    const crash = { state: 'failed', error: 'task: non-zero exit (7)', exitCode: 7, stateAgoMs: 9_000 }
     const tasks = [{ createdAgoMs: 8_000 }, crash].map(fields =>
       apiTask({ service: 'api', slot: 1, node: 'w1', ...fields }),
     )
     const app = focusProblems(appWith({ ...wellReading, services: [apiService({ name: 'api' })], tasks }))
-    assert.match(frameOf(app.state), /api.*, recovered/)
+    assert.match(frameOf(app.state), /api.* recovered: exit code 7/)
     app.press('enter')
-    assert.match(
-      frameOf(app.state),
-      /api\.1 is running on w1, but failed recently.*\n.*once on w1: task: non-zero exit \(7\)/,
-    )
+    assert.match(frameOf(app.state), /Crashed.*\n.*Exit code 7, once on w1, 9 s ago.*\n.*api\.1 is running on w1/)
   })
 
   test('Enter explains a service by its broken slot', () => {
     const frame = frameOf(focusProblems(appWith(troubledReading)).press('down', 'enter').state)
-    assert.match(readRows(frame, 'Why: web.2').join(' '), /No such image: web:1/)
+    assert.match(readRows(frame, 'Why: web.2').join(' '), /Can't pull web:1/)
   })
 
   test('Enter explains a node by its finding', () => {

@@ -83,7 +83,7 @@ test('a paused update shows the failed task, the error and what to do', () => {
     'docker service rollback api',
     'On w1, check that it ran out of memory',
     "docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
-    'Or resume it once the cause is fixed (U)',
+    'Or resume the update once the cause is fixed (U)',
     '✗ Resumes the paused update of api: failing tasks may replace those that run',
     "▲ No rollback afterwards: api can't return to api:0",
     'docker service update api',

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { slotFacts } from '../../../../source/dashboard/screens/slot/why.ts'
-import { DANGER } from '../../../../source/text/theme/theme.ts'
+import { DANGER, WARNING } from '../../../../source/text/theme/theme.ts'
 import { Onlookers } from '../../../helpers/dashboard/onlookers.ts'
 import { withContainer } from '../../../helpers/operations/command-plans.ts'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 
-const startError =
+const NOT_EXECUTABLE =
   'OCI runtime create failed: runc create failed: unable to start container process: exec: "/app/start.sh": permission denied: unknown'
 
-function watchFailedUpdate(context) {
+function watchFailedUpdate(context, startError = NOT_EXECUTABLE) {
   const swarm = simulatedSwarm({ images: { 'mailer:2': { startError } } })
   swarm.create(serviceSpec('mailer', { replicas: 2 }))
   const seen = new Onlookers(context, swarm).pass(30, 10)
@@ -17,15 +17,24 @@ function watchFailedUpdate(context) {
   return seen.pass(20)
 }
 
-test('below the verdict, w prints an error once, after its cause, and only the cause is red', context => {
+test('w prints the whole error once, below the selected task, and only the problem is coloured', context => {
   const seen = watchFailedUpdate(context)
   const screen = seen.screen('w')
-  const outsideTasks = screen.replace(/ Tasks \d+ ─.*┘/s, '').replace(/ problem .*/, '')
-  assert.equal(outsideTasks.match(/starting container failed|can't start:/g).length, 1, screen)
-  assert.match(screen, /paused: mailer\.\d failed on node\d; 1 old task/)
+  assert.equal(screen.match(/OCI runtime/g).length, 1, screen)
+  assert.match(screen, /Tasks \d.*mailer\.\d: starting container failed: OCI runtime/s)
+  assert.match(screen, /Can't start, and the update is paused.*1 old task still runs/s)
   const facts = slotFacts(seen.app.press('w').state)
-  const red = facts.filter(({ label, parts }) => label !== '' && parts.some(({ look }) => look === DANGER))
-  assert.deepEqual([facts[2].label, red.map(({ label }) => label)], ['cause', ['cause']])
+  const loud = facts.filter(({ parts }) => parts.some(({ look }) => look === DANGER || look === WARNING))
+  assert.deepEqual(
+    loud.map(({ label }) => label),
+    ['problem'],
+  )
+})
+
+test('an error that nothing explains is in place of the cause, and not below the task', context => {
+  const screen = watchFailedUpdate(context, 'the kettle is empty').screen('w')
+  assert.equal(screen.match(/the kettle is empty/g).length, 1, screen)
+  assert.match(screen, /error +starting container failed: the kettle is empty.*› fix/s)
 })
 
 test('other screens have the telling part of the error in their last event', context => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { SECOND_MS } from '../../../../source/basics/time-units.ts'
+import { slotFacts } from '../../../../source/dashboard/screens/slot/why.ts'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import { resourceKey } from '../../../../source/dashboard/state/resource.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
@@ -74,19 +75,22 @@ function logRows(app: App): readonly string[] {
   const rows = why(app)
   const first = rows.findIndex(row => row.startsWith('log '))
   const end = rows.findIndex((row, index) => index > first && /^\S/.test(row))
-  return first < 0 ? [] : rows.slice(first, end < 0 ? undefined : end).map(row => row.replace(/^(?:log)? +/, ''))
+  const gap = Number(slotFacts(app.state).some(({ hasGap }) => hasGap))
+  return first < 0 ? [] : rows.slice(first, end < 0 ? undefined : end - gap).map(row => row.replace(/^(?:log)? +/, ''))
 }
 
 const labels = (app: App): readonly string[] => why(app).flatMap(row => /^\S+/.exec(row) ?? [])
+/** Takes four rows above the log. */
+const LONG_ERROR = 'another error, '.repeat(15)
 const numbered = (count: number): readonly string[] => Array.from({ length: count }, (_, index) => `line ${index + 1}`)
 
 describe('the last lines of a failed task', () => {
-  test('are between the failure and the next step', () => {
+  test('are between the problem and the fix', () => {
     const app = openWhy(readingOf([attempt(1), attempt(2)]))
     assert.deepEqual(logRows(app), ['Reading the last lines…'])
     send(app, numbered(9))
     assert.deepEqual(requested(app), ['t2'])
-    assert.match(labels(app).join(), /^problem,now,failed,log,.*next,service$/)
+    assert.match(labels(app).join(), /^problem,log,fix,next,timing$/)
     assert.deepEqual(logRows(app), ['line 7', 'line 8', 'line 9'])
   })
 
@@ -95,15 +99,14 @@ describe('the last lines of a failed task', () => {
     assert.deepEqual(logRows(app), numbered(9).slice(3))
   })
 
-  test('never push a remedy out of the panel: they are fewer, or come last', () => {
+  test('never push a remedy out of the panel: they are fewer', () => {
     const layouts = Array.from({ length: 12 }, (_, index) => {
-      const reading = readingOf([attempt(1, { error: 'another error' }), attempt(2)])
-      const app = send(openWhy(reading, { columns: 80, rows: 28 - index }), numbered(9))
-      return { lines: logRows(app).length, hasNextStep: labels(app).includes('next'), app }
+      const reading = readingOf([attempt(2, { error: LONG_ERROR })])
+      const app = send(openWhy(reading, { columns: 80, rows: 27 - index }), numbered(9))
+      return { lines: logRows(app), hasFix: labels(app).includes('fix') }
     })
-    assert.ok(layouts.some(({ lines }) => lines === 1))
-    assert.ok(layouts.every(({ lines, hasNextStep }) => hasNextStep || lines === 0))
-    assert.equal(logRows(layouts.at(-1)?.app.press('end') ?? assert.fail()).at(-1), 'line 9')
+    assert.deepEqual(layouts.at(-1), { lines: ['line 9'], hasFix: true })
+    assert.ok(layouts.every(({ hasFix }) => hasFix))
   })
 
   test('are cut, and have no passwords, colours or control characters', () => {
@@ -196,8 +199,8 @@ describe('the last line with an error', () => {
     const lines = [`Error: ${'x '.repeat(240)}`, ...numbered(9)]
     assert.match(show(lines).slice(3, 5).join('|'), /x ?…\|… line 4$/)
     const layouts = Array.from({ length: 12 }, (_, index) => {
-      const reading = readingOf([attempt(1, { error: 'another error' }), attempt(2)])
-      const app = send(openWhy(reading, { columns: 80, rows: 28 - index }), lines)
+      const reading = readingOf([attempt(2, { error: LONG_ERROR })])
+      const app = send(openWhy(reading, { columns: 80, rows: 27 - index }), lines)
       return { rows: logRows(app), hasNextStep: labels(app).includes('fix') }
     }).filter(({ rows }) => rows.length > 0)
     assert.ok(layouts.some(({ rows }) => rows.length === 1))
@@ -247,9 +250,10 @@ describe('the log of a failed task is requested', () => {
     const live = new AppWithMoments().pass(0).answerWith(readingOf([attempt(1)]))
     live.readNext(readingOf([attempt(1), attempt(2)])).readNext(readingOf([attempt(1), attempt(2)]))
     for (const app of [replayOf(live), live.press(',').settle()]) {
+      app.effects = []
       assert.notEqual(app.state.past, null)
       openScreenAt(app, SLOT, 'story').pass(1000).press('R').pass(0)
-      assert.ok(labels(app).includes('failed'))
+      assert.ok(labels(app).includes('problem'))
       assert.deepEqual([requested(app), logRows(app)], [[], []])
     }
   })
@@ -291,11 +295,15 @@ describe('a log without lines is explained', () => {
   })
 
   test('if Swarm has deleted the task, unless its lines were read before', () => {
-    const unread = openScreenAt(appWith(readingOf([attempt(1)])).readNext(readingOf([])), SLOT, 'story').pass(0)
+    const unread = openScreenAt(
+      appWith(readingOf([attempt(1)]), {}, { screen: 'nodes' }).readNext(readingOf([])),
+      SLOT,
+      'story',
+    ).pass(0)
     assert.deepEqual(requested(unread), [])
     assert.match(logRows(unread).join(), /^Deleted with its task: the task history limit is \d+$/)
     const read = send(openWhy(readingOf([attempt(1)])), ['gives up']).readNext(readingOf([]))
-    assert.deepEqual(logRows(read), ['gives up'])
+    assert.equal(logRows(read).at(-1), 'gives up')
   })
 
   const ANSWERS: readonly (readonly [text: string, answer: (app: App) => App])[] = [
@@ -313,4 +321,23 @@ describe('a log without lines is explained', () => {
       assert.deepEqual([requested(app), logRows(app)], [['t1'], [text]])
     })
   }
+})
+
+describe('on the page of a slot that runs', () => {
+  const running = apiTask({ service: 'api', slot: 1, node: 'w1', id: 'runs', createdAgoMs: 40 * SECOND_MS })
+
+  test('the log of its task is read again every 5 s, and once more when that task has failed', () => {
+    const reading = readingOf([], { tasks: [running] })
+    const app = send(openWhy(reading), ['500 GET /basket'])
+    assert.deepEqual(logRows(app), ['500 GET /basket'])
+    for (let second = 0; second < 5; second += 1) app.readNext(reading)
+    assert.deepEqual(logRows(send(app, ['200 GET /basket'])), ['200 GET /basket'])
+    app.readNext(readingOf([attempt(20, { id: 'runs' })])).pass(0)
+    assert.deepEqual([requested(app), logRows(app)], [['runs', 'runs', 'runs'], ['Reading the last lines…']])
+  })
+
+  test('the log of a failure before its repair has its age', () => {
+    const app = openWhy(readingOf([], { tasks: [attempt(1, { image: 'api:0' }), running] }))
+    assert.deepEqual(logRows(send(app, ['gives up'])), ['Of the task that failed 59 s ago:', 'gives up'])
+  })
 })

@@ -54,13 +54,13 @@ const withLimit = spec => ({
 
 test('a crash loop begins with its verdict and has nothing green, also between two crashes', context => {
   const seen = watch(context, [serviceSpec('api', { image: 'crash:1' })]).pass(60, 2)
-  for (let second = 0; second < 30 && !seen.why().includes('is running'); second++) seen.pass(1)
+  for (let second = 0; second < 30 && !seen.why().includes('attempt: running'); second++) seen.pass(1)
   const { state } = seen.app.press('w')
   const facts = slotFacts(state)
-  assert.match(seen.why(), /^problem: ▲ task: non-zero exit \(1\), \d+ failures\nnow: .*between two failures/)
+  assert.match(seen.why(), /^problem: ▲ Keeps crashing\n: Exit code 1, \d+ times.*New attempt: running/s)
   assert.ok(facts.every(({ parts }) => parts.every(part => part.look !== GOOD && part.state !== 'running')))
   const styleOf = text => frameOf(state, { depth: 256 }).match(new RegExp(`(38;5;\\d+)m[^m]*${text}`))[1]
-  assert.equal(styleOf('replicated 1/1'), styleOf('▲ task'))
+  assert.equal(styleOf('1 of 1 running'), styleOf('▲ Keeps'))
 })
 
 describe('the fixes of a paused update', () => {
@@ -74,14 +74,14 @@ describe('the fixes of a paused update', () => {
     const screen = pause(context).screen('w')
     assert.match(
       screen,
-      /problem .*changed .*› fix +▸ Roll back first.*\$ docker service rollback api.*▸ ✗ Or resume it/s,
+      /problem .*changed .*› fix +▸ Roll back first.*\$ docker service rollback api.*▸ Or resume the update [^\n]*✗ risky/s,
     )
     assert.doesNotMatch(screen, /docker service update|Resumes/)
   })
 
   test('take one key each, and the next one unfolds with the verdict still in sight', context => {
     const screen = pause(context).screen('w', 'down')
-    assert.match(screen, /problem .*› +▸ Or resume it.*✗ Resumes.*\$ docker service update api/s)
+    assert.match(screen, /problem .*› +▸ Or resume the update.*✗ Resumes.*\$ docker service update api/s)
     assert.doesNotMatch(screen, /docker service rollback/)
   })
 
@@ -130,7 +130,7 @@ test('many unsuitable nodes leave the first fix in sight', context => {
   change(seen, 'api', spec => Object.assign(spec.TaskTemplate.Resources.Reservations, { MemoryBytes: 1500 * MIB }))
   assert.match(
     seen.pass(60, 10).screen('w'),
-    /problem .*changed .*unsuitable +node1: .*› fix .*\$ docker service rollback api/s,
+    /problem .*cause +no node has room.*changed .*› fix .*\$ docker service rollback api.*unsuitable +node1: /s,
   )
   assert.equal(seen.why().match(/^unsuitable/gm).length, 7)
 })
@@ -188,10 +188,13 @@ describe('a slot that runs again after a kill', () => {
   test('keeps them for the next morning, until its settings change', context => {
     const seen = kill(context, 200)
     seen.swarm.pass(8 * HOUR_MS)
-    assert.match(seen.pass(1).why(), /^now: pdf\.1 is running on node1\. It failed 8 h ago/)
+    assert.match(seen.pass(1).why(), /^state: pdf\.1 is running on node1\n: Exit code 137, .*last 8 h ago/)
     assert.match(seen.why(), CAUSE_AND_FIX)
     change(seen, 'pdf', spec => Object.assign(spec.TaskTemplate.Resources.Limits, { MemoryBytes: 48 * MIB }))
-    assert.match(seen.pass(30, 10).why(), /^now: pdf\.1 is running on node1\nchanged: .*\nfailed: /)
+    assert.match(
+      seen.pass(30, 10).why(),
+      /^state: pdf\.1 is running on node1\nlog: .*\nchanged: .*\nearlier: .*last 8 h ago: [^\n]*$/,
+    )
   })
 })
 
@@ -202,7 +205,10 @@ describe('a task that has exited with 0', () => {
   test('under on-failure can keep running, with a red warning', context => {
     const seen = finish(context, 'on-failure')
     const warning = /✗ A migration or setup task would run again and again/
-    assert.match(seen.why(), /on-failure does not restart a task after exit code 0\nfix: If it should keep running/)
+    assert.match(
+      seen.why(),
+      /on-failure does not restart a task after exit code 0\nlog: .*\nfix: If it should keep running/,
+    )
     assert.match(seen.why(), warning)
     assert.match(seen.why(), /--restart-condition any queue/)
   })
@@ -216,7 +222,7 @@ describe('a task that has exited with 0', () => {
 
   test('gets no fix if its service is meant to end', context => {
     for (const seen of [finish(context, 'none'), finish(context, 'on-failure', { 'swarmtop.keeps-running': 'false' })])
-      assert.match(seen.why(), /^now: queue\.1 completed [^\n]*\nservice: /)
+      assert.match(seen.why(), /^state: queue\.1 completed .*\nlog: .*$/)
   })
 })
 
@@ -231,8 +237,7 @@ test('an eviction is the cause only until a later task has run', context => {
   label({ db: 'yes' })
   assert.doesNotMatch(seen.pass(60, 10).why(), /^cause/m)
   swarm.strike('node2', 'poweroff')
-  assert.match(seen.pass(60, 10).why(), /^problem: ✗ .*node2 is down/)
-  assert.doesNotMatch(seen.why(), /^cause/m)
+  assert.match(seen.pass(60, 10).why(), /^problem: ✗ .*\ncause: node2 is down, and no other node meets [^\n]*\nfix/)
 })
 
 describe('an added replica that keeps exiting', () => {
@@ -254,7 +259,7 @@ describe('an added replica that keeps exiting', () => {
 
   test('has no such cause without a volume, or if two replicas have shared it', context => {
     for (const seen of [add(context, { hasVolume: false }), add(context, { image: 'third:1', replicas: 2 }, 3)]) {
-      assert.match(seen.why(), /^problem: .*failures/)
+      assert.match(seen.why(), /^problem: . Keeps crashing/)
       assert.doesNotMatch(seen.why(), /same volume|Return to/)
     }
   })
@@ -263,7 +268,7 @@ describe('an added replica that keeps exiting', () => {
     const late = add(context, { image: 'late:1' })
     late.swarm.pass(HOUR_MS)
     for (const seen of [late.pass(1), add(context, { image: 'last:1' }, 4)]) {
-      assert.match(seen.why(), /^failed: /m)
+      assert.match(seen.why(), /^: Exit code 1, /m)
       assert.doesNotMatch(seen.why(), /same volume|Return to/)
     }
   })
@@ -275,7 +280,7 @@ describe('an added replica that keeps exiting', () => {
   })
 
   test('is named in the verdict on the page of the replica that works', context => {
-    assert.match(add(context).screen(...':why pdf.1', 'enter'), /problem +▲ pdf\.2: task: non-zero exit/)
+    assert.match(add(context).screen(...':why pdf.1', 'enter'), /problem +▲ pdf\.2: it uses the same volume/)
   })
 
   test('has no such cause after another change', context => {

@@ -10,10 +10,13 @@ const thirdSlot = (service: string, view: StateFields['view'] = {}) =>
     { reading: troubledReading, view },
   )
 
-test('the explanation is between the service and the tasks of the slot', () => {
+test('the explanation is above the tasks of the slot, and has the service in its title', () => {
   const lines = renderScreen(thirdSlot('api'), 19)
-  assert.deepEqual(upperBorders(lines), ['┌─ Service api ─┐', '┌─ Why: api.3 ─ 1-3 of 10 ─┐', '┏━ Tasks 2 ━┓'])
-  assert.match(lines[7], /^│ now ▂ api\.3 is not running\. /)
+  assert.deepEqual(upperBorders(lines), [
+    '┌─ Why: api.3 ─ 3 of 4 running · registry.example.com/shop/api:1.9 1-5 of 9 ─┐',
+    '┏━ Tasks 2 ━┓',
+  ])
+  assert.match(lines[1], /^│ problem ▲ Pending /)
 })
 
 test('with the focus, a page without a fix has the pointer on its verdict', () => {

@@ -26,7 +26,7 @@ type SlotFields = {
   readonly more?: Partial<ApiReading>
 }
 
-/** Explains a slot of `api`, in lines of the form `label: text`, without the verdict. */
+/** Explains a slot of `api`, in lines of the form `label: text`, without the log. */
 function explainSlot({ service = {}, tasks = [], slot = '1', more = {} }: SlotFields): readonly string[] {
   const reading = {
     nodes,
@@ -38,7 +38,7 @@ function explainSlot({ service = {}, tasks = [], slot = '1', more = {} }: SlotFi
     screen: { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot } },
     focus: 'story',
   } as const
-  return listFactLines(slotFacts(stateOf({ reading, view })).filter(({ id }) => id !== 'problem'))
+  return listFactLines(slotFacts(stateOf({ reading, view })).filter(({ label }) => label !== 'log'))
 }
 
 const pending = (error: string, fields: Partial<TaskFields> = {}): TaskFields => ({
@@ -61,57 +61,50 @@ const crash = (index: number, fields: Partial<TaskFields> = {}): TaskFields => (
 
 describe('a slot that runs', () => {
   test('is reported as running', () => {
-    assert.deepEqual(explainSlot({ tasks: [{ node: 'w1' }] }), [
-      'now: api.1 is running on w1',
-      'service: 1 of 1 running',
-    ])
+    assert.deepEqual(explainSlot({ tasks: [{ node: 'w1' }] }), ['state: api.1 is running on w1'])
   })
 
   test('has the cause of its last failure, but lists no other from hours ago', () => {
-    const [now, cause] = explainSlot({ tasks: [{ node: 'w1', createdAgoMs: SECOND_MS }, crash(0)] })
-    assert.equal(now, 'now: api.1 is running on w1, but failed recently')
+    const [problem, failure, state, cause] = explainSlot({ tasks: [{ node: 'w1', createdAgoMs: SECOND_MS }, crash(0)] })
+    assert.deepEqual(
+      [problem, failure, state],
+      ['problem: ▲ Crashed', ': Exit code 137, once on w1, 5 s ago', ': api.1 is running on w1'],
+    )
     assert.match(cause ?? '', /^cause: It has no memory limit/)
     const old = crash(0, { createdAgoMs: 3 * HOUR_MS, stateAgoMs: 2 * HOUR_MS })
     const older = crash(2, { createdAgoMs: 5 * HOUR_MS, stateAgoMs: 4 * HOUR_MS, error: 'other', exitCode: 1 })
     const lines = explainSlot({ tasks: [{ node: 'w1' }, old, older] })
-    assert.equal(lines[0], 'now: api.1 is running on w1. It failed 2 h ago')
-    assert.match(
-      lines.filter(line => line.startsWith('failed')).join('\n'),
-      /^failed: once on w1: .*\(137\).* 2 h ago$/,
-    )
+    assert.deepEqual(lines.slice(0, 2), ['state: api.1 is running on w1', ': Exit code 137, once on w1, 2 h ago'])
+    assert.doesNotMatch(lines.join('\n'), /other|4 h/)
   })
 })
 
 describe('a slot whose tasks keep exiting without an error', () => {
   const ended = (index: number) => crash(index, { state: 'complete', error: '', exitCode: 0 })
   const slot: SlotFields = {
-    tasks: [{ node: 'w1', state: 'starting', createdAgoMs: 2 * SECOND_MS }, ended(0), ended(1)],
+    tasks: [{ node: 'w1', state: 'starting', createdAgoMs: 2 * SECOND_MS }, ended(0), ended(1), ended(2)],
   }
 
   test('shows how often they exited, and that the next one is starting', () => {
     assert.deepEqual(explainSlot(slot), [
-      'now: api.1 is not running. It keeps exiting',
-      'exited: 2 × in 12 s on m1, w1: exit code 0; last 5 s ago',
+      'problem: ✗ Keeps exiting',
+      ': Exit code 0, 3 times in 24 s on m1, w1',
       'fix: Fix the cause, then deploy again if needed',
       'next: New attempt: starting for 2 s',
-      'service: 0 of 1 running',
+      'timing: Last 5 s ago, about every 12 s',
     ])
   })
 
   test('shows the health check', () => {
     const template = { ContainerSpec: { Image: 'api:1', Healthcheck: { Test: ['CMD-SHELL', 'exit 1'] } } }
-    const service = apiService({ name: 'api' })
-    const services = [{ ...service, Spec: { ...service.Spec, TaskTemplate: template } }]
-    assert.match(explainSlot({ ...slot, more: { services } })[2] ?? '', /^health check: exit 1$/)
+    const tasks = slot.tasks.map(fields => ({ ...apiTask({ service: 'api', slot: 1, ...fields }), Spec: template }))
+    assert.ok(explainSlot({ more: { tasks } }).includes('health check: exit 1'))
   })
 
   test('is finished if the service is a job', () => {
     const job = { mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } }
     const done = { node: 'w1', state: 'complete', desired: 'complete' } as const
-    assert.deepEqual(explainSlot({ service: job, tasks: [done] }), [
-      'now: api.1 completed 60 min ago on w1',
-      'service: 1 of 1 completed',
-    ])
+    assert.deepEqual(explainSlot({ service: job, tasks: [done] }), ['state: api.1 completed 60 min ago on w1'])
   })
 })
 
@@ -123,12 +116,11 @@ describe('a slot without a suitable node', () => {
   test('shows the message of the scheduler, the unavailable nodes and those that may fit', () => {
     const lines = explainSlot({ tasks: [pending('no suitable node (2 nodes not available for new tasks)')] })
     assert.deepEqual(lines, [
-      'now: api.1 is not running. Pending 40 s: no suitable node',
+      'problem: ✗ Pending 40 s: no suitable node',
+      'cause: no suitable node (2 nodes not available for new tasks)',
       `may fit: ${all.m1}, ${all.w1}: passes all of the scheduler's filters now`,
       ...unavailable,
-      'error: no suitable node (2 nodes not available for new tasks)',
       'next: Starts once a node fits',
-      'service: 0 of 1 running',
     ])
   })
 
@@ -208,12 +200,12 @@ describe('a slot that fails', () => {
   test('shows how often and where it failed, and when the next attempt starts', () => {
     const waits = { id: 'waits', node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: 2 * SECOND_MS }
     assert.deepEqual(explainSlot({ tasks: [waits, ...[0, 1, 2, 3].map(index => crash(index))] }), [
-      'now: api.1 is not running. It keeps crashing',
+      'problem: ✗ Keeps crashing',
+      ': Exit code 137, 4 times in 36 s on m1, w1',
       'cause: It has no memory limit, so w1 ran out of memory, or a program killed it',
       "fix: On w1, check that it ran out of memory: docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
-      'failed: 4 × in 36 s on m1, w1: task: non-zero exit (137), killed (SIGKILL), often out of memory; last 5 s ago, about every 12 s',
-      'next: Next attempt in 3 s',
-      'service: 0 of 1 running',
+      'next: Swarm tries again in 3 s',
+      'timing: Last 5 s ago, about every 12 s',
     ])
   })
 
@@ -229,7 +221,7 @@ describe('a slot that fails', () => {
     const lines = explainSlot({ service: { replicas: 2 }, tasks: [fields, { id: 'other', slot: 2, node: 'm1' }] })
     assert.match(
       lines.join('\n'),
-      /^rejected: once on w1: No such image: api:2; last 5 s ago\nimage: api:2; running tasks use api:1 on m1$/m,
+      /^problem: ▲ Can't pull api:2\n: Once on w1, 5 s ago\n.*\nimage: Running tasks use api:1 on m1$/s,
     )
   })
 
@@ -253,10 +245,10 @@ describe('a slot on a node that is down', () => {
 
   test('may still be running there while Swarm starts a replacement', () => {
     assert.deepEqual(explainSlot({ tasks: [onW3] }), [
-      'now: api.1 is not running. Node w3 is down (60 min)',
-      "next: w3 can't be reached (heartbeat failure). The container may still be running there.",
+      'problem: ✗ Node w3 is down (60 min)',
+      'next: The container may still be running on w3',
       ': Swarm starts a new task on another node 5 s after w3 went down. The old one is stopped when w3 is back.',
-      'service: 0 of 1 running; docker counts 1/1: 1 task on w3, which is down',
+      'replicas: docker counts 1/1: 1 task on w3, which is down',
     ])
   })
 
@@ -268,24 +260,33 @@ describe('a slot on a node that is down', () => {
   })
 })
 
-test('a paused update names the slot whose task failed', () => {
+test('a paused update names the task that has paused it, unless this slot has failed alike', () => {
   const id = 'abcdefghijklmnopqrstuvwx1'
   const update = { State: 'paused', Message: `update paused due to failure or early termination of task ${id}` }
-  const lines = explainSlot({ service: { update }, tasks: [crash(0, { id })] })
+  const other = crash(0, { id, slot: 2, error: 'oops' })
   assert.match(
-    lines.find(line => line.startsWith('update')) ?? '',
-    /^update: paused: api\.1 failed on .*; no old task runs any more$/,
+    explainSlot({ service: { update, replicas: 2 }, tasks: [crash(1), other] })[2],
+    /^: Paused when api\.2 failed on w1: oops$/,
   )
-  assert.deepEqual(lines.slice(lines.indexOf(': Or resume it once the cause is fixed')).slice(1, 3), [
+  const lines = explainSlot({ service: { update }, tasks: [crash(0, { id })] })
+  assert.deepEqual(lines.slice(0, 2), [
+    'problem: ✗ Crashed, and the update is paused',
+    ': Exit code 137, once on w1, 5 s ago',
+  ])
+  assert.match(lines[2], /^cause: /)
+  assert.deepEqual(lines.slice(lines.indexOf(': Or resume the update once the cause is fixed')).slice(1, 3), [
     ': ▲ Resumes the paused update of api',
     ': docker service update api',
   ])
 })
 
 test('a slot that takes minutes to start shows the usual causes', () => {
-  const last = (stateAgoMs: number) => explainSlot({ tasks: [{ node: 'w1', state: 'preparing', stateAgoMs }] })[1]
-  assert.equal(last(10 * SECOND_MS), 'next: Starting')
-  assert.match(last(2 * MINUTE_MS) ?? '', /^cause: Usually a large image, a slow registry/)
+  const explain = (stateAgoMs: number) => explainSlot({ tasks: [{ node: 'w1', state: 'preparing', stateAgoMs }] })
+  assert.deepEqual(explain(10 * SECOND_MS), ['state: Preparing 10 s on w1'])
+  assert.match(
+    explain(2 * MINUTE_MS).join('\n'),
+    /^problem: ✗ Preparing 2 min on w1\ncause: Usually a large image, a slow/,
+  )
 })
 
 test('a network that is not in the list may be the host network, so other causes are shown too', () => {
@@ -305,14 +306,12 @@ test('a network that is not in the list may be the host network, so other causes
   assert.ok(lines.some(line => line.startsWith('cause: Usually a network without free addresses')))
 })
 
-test('a slot whose task was rejected and not restarted has the state "rejected"', () => {
-  const task = apiTask({ service: 'api', slot: 1, node: 'w1', state: 'rejected', desired: 'shutdown' })
-  const reading = { nodes, services: [apiService({ name: 'api', restartCondition: 'none' })], tasks: [task] }
-  const view = {
-    screen: { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } },
-    focus: 'story',
-  } as const
-  assert.deepEqual(slotFacts(stateOf({ reading, view }))[1]?.parts[0], { state: 'rejected' })
+test('a slot whose task was rejected and not restarted says both', () => {
+  const task = { node: 'w1', state: 'rejected', desired: 'shutdown', error: 'oops' }
+  assert.match(
+    explainSlot({ service: { restartCondition: 'none' }, tasks: [task] }).join('\n'),
+    /^problem: ✗ Can't start\n: Once on w1, 60 min ago\nerror: oops\n.*next: Not restarted/s,
+  )
 })
 
 test('the explanation follows a new reading even if the time has not changed', () => {
@@ -335,21 +334,22 @@ test('the explanation follows a new reading even if the time has not changed', (
 })
 
 test('a slot without tasks, a slot that is not needed and a missing slot have different explanations', () => {
-  assert.equal(explainSlot({})[0], 'now: api.1 is not running. No task has been created yet')
+  assert.equal(explainSlot({})[0], 'problem: ✗ No task has been created yet')
   const removed = { id: 'old', slot: 2, node: 'w1', state: 'shutdown', desired: 'remove' }
-  assert.match(explainSlot({ tasks: [{ node: 'w1' }, removed], slot: '2' })[0] ?? '', /^now: api\.2 is not needed/)
+  assert.match(explainSlot({ tasks: [{ node: 'w1' }, removed], slot: '2' })[0] ?? '', /^state: api\.2 is not needed/)
   assert.equal(
     explainSlot({ service: { replicas: 0 }, tasks: [removed], slot: '2' })[0],
-    'now: api.2 is not needed: api was scaled to 0 replicas 60 min ago',
+    'state: api.2 is not needed: api was scaled to 0 replicas 60 min ago',
   )
-  assert.equal(explainSlot({ slot: '9' })[0], "now: api doesn't have this slot")
+  assert.equal(explainSlot({ slot: '9' })[0], "state: api doesn't have this slot")
 })
 
 test('a new task without a suitable node is explained while the old one still runs', () => {
   const held = { ...pending('no suitable node (max replicas per node limit exceed)'), image: 'api:2' }
   const lines = explainSlot({ service: { maxReplicasPerNode: 1 }, tasks: [held, { node: 'w1', image: 'api:1' }] })
-  assert.equal(lines[0], 'now: api.1 is running on w1')
-  assert.equal(lines[1], 'new task: Pending 40 s: no suitable node')
-  assert.match(lines[2] ?? '', /^may fit: m1/)
-  assert.match(lines[3] ?? '', /^unsuitable: w1: already has 1 replica, the limit per node/)
+  assert.deepEqual(lines.slice(0, 2), [
+    'problem: ▲ Its new task waits. Pending 40 s: no suitable node',
+    ': api.1 is running on w1',
+  ])
+  assert.match(lines.join('\n'), /^may fit: m1.*\nunsuitable: w1: already has 1 replica, the limit per node/m)
 })

@@ -72,7 +72,7 @@ describe('a slot that failed three times and is not restarted', () => {
   const open = (...keys: readonly string[]) => appWith(reading, {}, { screen: 'services' }).press(...keys).state
 
   test('has its error in each row of the page that explains it', () => {
-    assert.match(frameOf(open('w')), /backup\.1 .* Failed 10 s +task: non-zero exit \(2\)/)
+    assert.match(frameOf(open('w')), /backup\.1 .* Failed 10 s +exit code 2/)
   })
 
   test('has its error once below the table', () => {

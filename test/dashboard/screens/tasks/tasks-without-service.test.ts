@@ -5,6 +5,7 @@ import { nodeIdOf } from '../../../helpers/builders/api.ts'
 import { REPORTED_SWARMS } from '../../../helpers/builders/reported-swarms.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
 import { EVERY_KEY, openScreenAt } from '../../../helpers/dashboard/every-screen.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const ALL_TASKS = { kind: 'tasks' } as const
@@ -22,7 +23,7 @@ test('the list of all tasks ends with the tasks of removed services', () => {
 
 test('w explains why docker shows 2/1 replicas for a service without problems', () => {
   const app = openScreenAt(appOf('ghost-tasks'), { kind: 'services' }, 'services').press('end', 'w')
-  assert.equal(app.state.ui.navigation.notice?.text, 'No problems in web. docker counts 2/1: 1 task of a removed node')
+  assert.match(frameOf(app.state), /replicas +docker counts 2\/1: 1 task of a removed node/)
 })
 
 describe('a task without a service', () => {

@@ -1,0 +1,74 @@
+/* The changes of a service that may have caused the state of a slot. */
+
+import { memoize } from '../../../basics/memoize.ts'
+import { joinMounts, listSettingChanges } from '../../../operations/consequences/setting-changes.ts'
+import { formatAge } from '../../../swarm/cluster/docker-format.ts'
+import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
+import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
+import { createWantedFilter, listKnownTasks } from '../../../swarm/cluster/task-version.ts'
+import { hasVersionToReturnTo, isDeploy, isUpdateSuspect, wasRolledBack } from '../../../swarm/cluster/versions.ts'
+import type { SettingChange } from '../../../swarm/snapshot/diff-specs.ts'
+import type { TaskTemplate } from '../../../swarm/snapshot/task-template.ts'
+import { type ChangeSummary, findChangeTime, listLastChanges, summariseChanges } from '../service/change-summary.ts'
+import type { SlotContext } from './slot-context.ts'
+
+/** `when`: `72 s ago`. */
+export type DatedChange = ChangeSummary & { readonly when: string }
+
+/** The last change, unless the slot waits for another reason. A scale or a force update is followed by the deploy before it. */
+export const listServiceChanges = memoize((context: SlotContext): readonly DatedChange[] => {
+  const { service: entry, slot, cluster, now, networks } = context
+  const { service } = entry
+  const isFailing = hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: SLOT_PROOF.screen, entry, cluster })
+  const isRelevant = slot.isRunning || isUpdateSuspect(entry, cluster) || (isFailing && hasVersionToReturnTo(service))
+  if (!isRelevant) return []
+  const age = formatAge(findChangeTime(service), now)
+  if (!service.hasPreviousSpec) return wasRolledBack(service) ? describeAttempt(context, age) : []
+  const last = summariseChanges(listLastChanges(service), networks ?? [])
+  return [
+    ...(last === null ? [] : [{ ...last, when: wasRolledBack(service) ? `${age} by a rollback` : age }]),
+    ...(isDeploy(service) ? [] : describeEarlierDeploy(context)),
+  ]
+})
+
+/** An automatic rollback deletes the spec that has failed. Only its tasks still have it. */
+function describeAttempt(context: SlotContext, age: string): readonly DatedChange[] {
+  const { present, other } = compareTasks(context)
+  if (other === undefined || other.createdAt < findChangeTime(context.service.service)) return []
+  return describe(`${age}, and rolled back`, diffTemplates(present, other.template), context)
+}
+
+function describeEarlierDeploy(context: SlotContext): readonly DatedChange[] {
+  const { service, earlierDeploys, now } = context
+  const { id, template, updatedAt } = service.service
+  const seen = earlierDeploys.findLast(one => one.id === id && one.updatedAt <= updatedAt)
+  if (seen?.template.unforcedVersion === template.unforcedVersion)
+    return describe(formatAge(findChangeTime(seen), now), listLastChanges(seen), context)
+  const { present, other, firstAt } = compareTasks(context)
+  const age = formatAge(Math.min(firstAt, findChangeTime(service.service)), now)
+  return other === undefined ? [] : describe(`${age} or earlier`, diffTemplates(other.template, present), context)
+}
+
+/**
+ * `other`: the newest task of another version. `firstAt`: the creation of the first known task after it. A task stands for
+ * the present version, because engines add defaults to the spec of a service that its tasks lack.
+ */
+function compareTasks({ service: entry, cluster }: SlotContext) {
+  const tasks = listKnownTasks(entry, cluster).toSorted((one, other) => other.createdAt - one.createdAt)
+  const present = (tasks.find(createWantedFilter(entry)) ?? entry.service).template
+  const index = tasks.findIndex(
+    ({ template }) => template.unforcedVersion !== present.unforcedVersion || template.placement !== present.placement,
+  )
+  return { present, other: tasks[index], firstAt: tasks[index - 1]?.createdAt ?? Number.POSITIVE_INFINITY }
+}
+
+function diffTemplates(older: TaskTemplate, newer: TaskTemplate): readonly SettingChange[] {
+  const [before, after] = [older, newer].map(({ spec }) => ({ TaskTemplate: { ...spec, ForceUpdate: 0 } }))
+  return joinMounts(listSettingChanges(before, after))
+}
+
+/** A cast hides values only in the specs that a service has now. So an earlier spec shows none that may be secret. */
+function describe(when: string, settings: readonly SettingChange[], { networks }: SlotContext): readonly DatedChange[] {
+  const recorded = summariseChanges(settings, networks ?? [])?.recorded
+  return recorded === undefined ? [] : [{ when, text: recorded, recorded }]
+}

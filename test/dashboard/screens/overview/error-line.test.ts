@@ -1,0 +1,173 @@
+/* The program's own error in the list of problems, and the requests for it. */
+
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../../../source/basics/time-units.ts'
+import { resourceKey } from '../../../../source/dashboard/state/resource.ts'
+import { redactState } from '../../../../source/demo/redact-state.ts'
+import { createLogTail } from '../../../../source/swarm/logs/tail.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { App } from '../../../helpers/dashboard/app.ts'
+import { AppWithMoments } from '../../../helpers/dashboard/app-with-moments.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { readRows } from '../../../helpers/rendering/read-panels.ts'
+
+const FATAL = 'FATAL: REGION is not set'
+const CRASH = { state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1 }
+
+/** A crash loop in each service. Its tasks are `api-1`, `api-2` and so on, the latest last. */
+function loopsOf(names, count = 3, fields = {}) {
+  const tasksOf = service => [
+    ...Array.from({ length: count }, (_, index) =>
+      apiTask({
+        service,
+        slot: 1,
+        node: 'w1',
+        id: `${service}-${index + 1}`,
+        ...CRASH,
+        createdAgoMs: (59 - index) * SECOND_MS,
+        ...fields,
+      }),
+    ),
+    apiTask({ service, slot: 1, node: 'm1', state: 'ready', desired: 'ready', createdAgoMs: 0, image: fields.image }),
+  ]
+  return {
+    nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', state: fields.nodeState })],
+    services: names.map(name => apiService({ name, image: fields.image })),
+    tasks: names.flatMap(tasksOf),
+  }
+}
+
+const open = (reading, begin = {}) => new App({}, { columns: 80, rows: 24, ...begin }).pass(0).answer(reading).pass(0)
+const requestsOf = ({ effects }) => effects.filter(({ kind, ref }) => kind === 'fetch' && ref.kind === 'log-tail')
+const requested = app => requestsOf(app).map(({ ref }) => ref.taskId)
+const problems = ({ state }) => readRows(frameOf(state), 'Problems').join('\n')
+
+function answer(app, event) {
+  const { ref, requestId } = requestsOf(app).at(-1)
+  return app.happen({ ...event, key: resourceKey(ref), requestId }).pass(0)
+}
+
+const send = (app, ...lines) =>
+  answer(app, { kind: 'fetched', value: createLogTail(lines, '', requestsOf(app).at(-1).known) })
+const refuse = app =>
+  answer(app, { kind: 'fetch-failed', problem: { kind: 'http', status: 403, message: 'Forbidden' } })
+
+function readFor(app, seconds, reading) {
+  for (let second = 0; second < seconds; second++) app.readNext(reading)
+  return app.pass(0)
+}
+
+describe('the line of a crash', () => {
+  test('has the exit code until the log arrives, and then its last error', () => {
+    const app = open(loopsOf(['api']))
+    assert.match(problems(app), /keeps crashing: exit code 1$/m)
+    assert.match(problems(send(app, 'error: earlier', FATAL, 'bye')), /keeps crashing: FATAL: REGION is not set$/m)
+  })
+
+  test('keeps the exit code if no line has an error', () =>
+    assert.match(problems(send(open(loopsOf(['api'])), 'bye')), /keeps crashing: exit code 1$/m))
+
+  test('leaves out the time at the start of the error', () => {
+    for (const time of ['2026-11-21 11:59:01.123 UTC', '2026-11-21T11:59:01Z', '[2026/11/21 11:59:01 +0100]'])
+      assert.match(problems(send(open(loopsOf(['api'])), `${time} ${FATAL}`)), /crashing: FATAL/)
+  })
+
+  test('stays while requests hang, are refused or find nothing, until a newer log arrives', () => {
+    const app = send(open(loopsOf(['api'])), FATAL)
+    for (let count = 4; count < 12; count++) {
+      assert.match(problems(readFor(app, 30, loopsOf(['api'], count))), /FATAL/)
+      const before = frameOf(app.state)
+      assert.equal(frameOf((count % 2 === 0 ? refuse(app) : send(app)).state), before)
+    }
+    assert.equal(requested(app).length, 9)
+    assert.match(problems(send(readFor(app, 30, loopsOf(['api'], 12)), 'panic: other')), /crashing: panic: other$/m)
+  })
+
+  test('does not quote another version, or another kind of end', () => {
+    for (const fields of [{ image: 'api:2' }, { error: 'task: non-zero exit (2)', exitCode: 2 }]) {
+      const app = send(open(loopsOf(['api'])), FATAL).readNext(loopsOf(['api'], 3, fields))
+      assert.match(problems(app), /keeps crashing: exit code \d$/m)
+    }
+  })
+
+  test('masks the values of variables, also those that only the failed task has', () => {
+    const reading = loopsOf(['api'])
+    const ContainerSpec = { Image: 'api:1', Env: ['DSN=a-long-plain-value', 'DB_PASS=short', 'MODE=prod'] }
+    const tasks = reading.tasks.map(task => ({ ...task, Spec: { ContainerSpec } }))
+    const app = send(open({ ...reading, tasks }), 'error a-long-plain-value short prod')
+    assert.match(problems(app), /crashing: error ••• ••• prod$/m)
+  })
+
+  test('reaches neither a cast, the clipboard nor the past', () => {
+    const app = send(open(loopsOf(['api'])), FATAL)
+    assert.match(readRows(frameOf(redactState(app.state)), 'Problems')[0], /keeps crashing: exit code 1$/)
+    app.press('shift+tab', 'c', 'w')
+    for (let row = 0; row < 6; row++) app.press('home', ...Array(row).fill('down'), 'c')
+    const copies = app.effects.flatMap(({ kind, text }) => (kind === 'copy' ? text : []))
+    assert.ok(copies.includes('docker service logs api-3'), copies.join('\n'))
+    assert.doesNotMatch(copies.join(), /FATAL/)
+
+    const live = new AppWithMoments()
+      .pass(0)
+      .answerWith(loopsOf(['api']))
+      .pass(0)
+    send(live, FATAL)
+      .readNext(loopsOf(['api']))
+      .readNext(loopsOf(['api']))
+    assert.match(problems(live), /FATAL/)
+    assert.doesNotMatch(problems(live.press(',').settle()), /FATAL/)
+    assert.deepEqual(requested(readFor(live, 40, loopsOf(['api'], 4))), ['api-3'])
+  })
+})
+
+describe('the error has at least 40 cells', () => {
+  const error = `FATAL: ${'0123456789'.repeat(9)}`
+  for (const size of [{}, { columns: 120, rows: 36 }])
+    for (const names of [
+      ['api'],
+      ['shop_background-worker-eu'],
+      ['a_very_long_name_of_a_service_in_a_stack'],
+      ['a', 'b'],
+      ['shop_api', 'shop_web', 'shop_db', 'shop_cron'],
+    ])
+      test(`for ${names.join(', ')} in ${size.columns ?? 80} columns`, () => {
+        const app = open(loopsOf(names), size)
+        for (const _ of names) send(app, error)
+        assert.equal(problems(app).split(error.slice(0, 40)).length - 1, names.length, problems(app))
+      })
+})
+
+describe('a log is requested', () => {
+  test('once in 30 s for each problem, and only for a newer failure', () => {
+    const app = send(open(loopsOf(['api'])), FATAL)
+    assert.deepEqual(requested(readFor(app, 29, loopsOf(['api'], 4))), ['api-3'])
+    assert.deepEqual(requested(readFor(app, 1, loopsOf(['api'], 4))), ['api-3', 'api-4'])
+    assert.equal(requested(readFor(send(app, FATAL), 70, loopsOf(['api'], 4))).length, 2)
+  })
+
+  test('only for the problems in sight', () => {
+    const app = open(loopsOf([...'abcdefghi']))
+    for (let count = 0; count < 9; count++) send(app, FATAL)
+    assert.deepEqual(requested(app), ['a-3', 'b-3', 'c-3', 'd-3'])
+    assert.deepEqual(requested(open(loopsOf(['api']), { screen: 'services' })), [])
+    assert.deepEqual(
+      requested(
+        new App()
+          .pass(0)
+          .answer(wellReading)
+          .press('?')
+          .readNext(loopsOf(['api']))
+          .pass(0),
+      ),
+      [],
+    )
+  })
+
+  test('neither in a healthy swarm, for a known cause, nor from a node that is down', () => {
+    const killed = { error: 'task: non-zero exit (137)', exitCode: 137 }
+    for (const reading of [wellReading, loopsOf(['api'], 3, killed), loopsOf(['api'], 3, { nodeState: 'down' })])
+      assert.deepEqual(requested(readFor(open(reading), 3, reading)), [])
+  })
+})
