@@ -78,7 +78,9 @@ describe('a rollback', () => {
 
   test('of a new update is offered everywhere', () => {
     const app = why(updated(59 * MINUTE_MS))
-    assert.match(frameOf(app.state), /failing after the update \(u roll back\).*roll it back.* u roll back /s)
+    assert.match(frameOf(app.state), /roll it back.* u roll back /s)
+    assert.match(frameOf(app.press('up', 'enter').state), /failing after the update \(u roll back\)/)
+    app.press('esc')
     assert.doesNotMatch(frameOf(app.press('u').state), /Undoes an update/)
   })
 

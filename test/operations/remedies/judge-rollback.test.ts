@@ -149,10 +149,11 @@ describe('the last change', () => {
     assert.equal(changed.maxRows, 3)
   })
 
-  test('is not shown after an hour of work', t => {
-    const seen = update(watch(t, specOf('app')), 'app', withVariable)
-    assert.match(look(seen.pass(3_000, 1_000)).page, /^changed/m)
-    assert.doesNotMatch(look(seen.pass(1_000, 1_000)).page, /^changed/m)
+  test('is not shown for a slot that has lost its node after an hour of work', t => {
+    const seen = update(watch(t, specOf('app', { constraints: ['node.hostname==node2'] })), 'app', withVariable)
+    assert.match(look(seen.pass(4_000, 1_000)).page, /^changed/m)
+    seen.swarm.strike('node2', 'poweroff')
+    assert.doesNotMatch(look(seen.pass(60, 10)).page, /^changed/m)
   })
 
   test('before the start is an event, and a service at 0 says since when', t => {
@@ -327,7 +328,7 @@ describe('an update that pauses after one failure', () => {
 
   test('gets no order once all slots have run for 30 s', t => {
     const { page, doctor } = pause(t, 1, 50)
-    assert.match(page, /^update: paused.*all tasks run the new version, and have outlived the failed one/m)
+    assert.match(page, /^: All tasks run the new version, and have outlived the failed one/m)
     assert.match(page, /^fix: Resume it if the new version works$/m)
     assert.match(
       doctor,
@@ -388,7 +389,7 @@ test('the rollback of an update whose pull is stuck has no warning that the node
   swarm.pass(MINUTE_MS)
   for (const machine of Object.values(swarm.simulator.world.machines)) machine.isDnsBroken = true
   const seen = update(new Onlookers(t, swarm), 'app', withImage('shop/app:2')).pass(120, 10)
-  assert.match(look(seen).page, /^problem: .*node\d can't resolve/m)
+  assert.match(look(seen).page, /^cause: node\d can't resolve/m)
   const rollback = { kind: 'roll-back', ...serviceOn(swarm, 'app') }
   const risks = findRisks([rollback], seen.app.state.swarm.reading.cluster, rehearseOn(swarm, [rollback]))
   assert.doesNotMatch(risks.map(({ text }) => text).join('\n'), /rejected/)
@@ -408,7 +409,7 @@ test('a job is not returned to its old image, which would run again', t => {
   })
   update(seen.pass(90, 10), 'app', withImage('crash:1')).pass(30, 10)
   const { page } = look(update(seen, 'app', withVariable).pass(30, 10))
-  assert.match(page, /^failed: /m)
+  assert.match(page, /^problem: . Keeps crashing/m)
   assert.doesNotMatch(page, /Return to/)
 })
 

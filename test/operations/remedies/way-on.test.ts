@@ -123,7 +123,7 @@ describe('a broken hotfix for a version that has worked, and then crashed', () =
     const before = crash(watch(t, specOf('app', {}, onNetwork), specOf('db', {}, onNetwork)), 8)
     const seen = hotfix(crash(fresh(t, before), 3)).pass(60, 4)
     assertNoRollback(look(seen))
-    assert.match(look(seen).doctor, /Resume it .*No rollback afterwards/)
+    assert.match(look(seen).doctor, /Resume the update .*No rollback afterwards/)
     assert.deepEqual(confirm(seen, rollBack(seen)).notes, [
       'yellow: The previous version may fail too: its tasks have crashed',
     ])
@@ -275,7 +275,7 @@ describe('a new task that no node takes during a stop-first update', () => {
 
   test('also in a global service', t => {
     const seen = stopSlowly(t, { port: 9090, replicas: 'global' })
-    assert.match(look(seen).page, /^now: .* Stopping \d s on node\d: the new task starts afterwards/m)
+    assert.match(look(seen).page, /^state: Stopping \d s on node\d: the new task starts afterwards/m)
   })
 
   const addPort = (_, spec) => Object.assign(spec, { EndpointSpec: boundSpec('', { port: 80 }).EndpointSpec })
@@ -374,7 +374,10 @@ describe('a return to the only node on which a service has run', () => {
     const seen = outliveHistory(t, { hasVolume: true, constraints: ['node.labels.db==true'] })
     seen.swarm.changeNode('node2', { Labels: {} })
     const label = { ...onNode(seen.swarm, 'activate', 'node2'), kind: 'label-node', set: { db: 'true' }, unset: [] }
-    assert.match(look(seen.pass(20, 2)).page, /^fix: Give node2 the label db=true again: docker node update .*\nerror/m)
+    assert.match(
+      look(seen.pass(20, 2)).page,
+      /^fix: Give node2 the label db=true again: docker node update .*\nunsuitable/m,
+    )
     assert.deepEqual(confirm(seen, label).notes, [])
     assert.match(look(fresh(t, seen)).doctor, /^Give node2 the label db=true again\. Warning: app starts empty unless/m)
   })

@@ -66,7 +66,7 @@ for (const [name, action] of Object.entries({ 'a restart of Docker': 'stop', 'a 
       const seen = restart(context).pass(60, 10)
       const db = seen.swarm.tasks('db').find(({ Status }) => Status?.State === 'running')
       seen.swarm.simulator.inject({ kind: 'kill-container', taskId: db?.ID ?? '', exitCode: 1 })
-      assert.deepEqual(problemsOf(seen.pass(2)), ['db: task: non-zero exit (1)'])
+      assert.deepEqual(problemsOf(seen.pass(2)), ['db: crashed: exit code 1'])
     })
 
     test('is one earlier event for a dashboard that starts afterwards', context => {
@@ -120,8 +120,8 @@ test('services that exit with 255 together are no restart if another task runs o
       exitCode: 255,
     })
   assert.deepEqual(
-    problemsOf(seen.pass(2)).map(text => text.slice(0, 18)),
-    ['db: task: non-zero', 'api: task: non-zer'],
+    problemsOf(seen.pass(2)).map(text => text.split(',')[0]),
+    ['db: crashed: exit code 255', 'api: crashed: exit code 255'],
   )
 })
 
@@ -167,7 +167,7 @@ describe('an orderly restart of Engine 29, which leaves its stopped containers b
     seen.swarm.create(serviceSpec('web', options))
     restart(seen.pass(60, 10)).pass(90, 10)
     assert.deepEqual(problemsOf(seen), ['web: not restarted: exit code 0'])
-    assert.match(seen.screen('w'), /exit code 0, probably at a restart of its engine/)
+    assert.match(seen.screen('w'), /Exit code 0, probably at a restart of its engine/)
   })
 
   for (const [name, other] of Object.entries({

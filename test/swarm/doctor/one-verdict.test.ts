@@ -55,7 +55,8 @@ describe('a server whose tasks end with exit code 0', () => {
   test('is in a crash loop for everyone, and the health check is named', async context => {
     const seen = watch(context, unhealthy).pass(45)
     const cause = 'exit code 0, probably stopped by its health check'
-    for (let second = 0; second < 12; second++) assert.match(seen.pass(1).screen(), new RegExp(`[▲✗] web .* ${cause}`))
+    for (let second = 0; second < 12; second++)
+      assert.match(seen.pass(1).screen(), /[▲✗] web .* probably stopped by its health check/)
     const { code, text } = seen.status()
     assert.equal(code, 2)
     assert.match(text, new RegExp(`web.1 keeps failing: ${cause}.*see why the health check fails`, 's'))
@@ -367,7 +368,7 @@ describe('failures', () => {
       assert.match(seen.screen(), /[▲✗] web/)
     }
     assert.match(seen.alerts.join(), /^begin \w+ service web(,worse critical service web)?$/)
-    assert.match(seen.screen('w'), /failed +\d × in/)
+    assert.match(seen.screen('w'), /Exit code 1, \d times in/)
   })
 
   test('end with an update that changes only a variable', context => {

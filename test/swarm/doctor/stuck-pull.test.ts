@@ -83,14 +83,14 @@ for (const [name, begin, kind, alertSeconds] of [
       assert.ok(seen.json().problems.every(({ kinds }) => !kinds.includes(kind)))
       seen.pass(10, 5)
       assert.ok(seen.json().problems.some(({ kinds }) => kinds.includes(kind)))
-      assert.match(seen.screen(), /(stays Preparing|update waits): node1 can't resolve registry\.example/)
+      assert.match(seen.screen(), /can't pull registry\.example:5000\/shop\/api:2: node1 can't resolve/)
       for (const text of [seen.status().text, await seen.pass(60, 10).report()]) assert.ok(isStuck(text), text)
       for (const text of [readWhy(seen), seen.status().text])
         assert.match(
           text,
           /node1 can't resolve registry\.example.*check the name and the DNS.*does not pull again.*--force api/s,
         )
-      assert.match(readWhy(seen), /failed to resolve reference "registry\.example:5000\/shop\/api:2": failed to do/)
+      assert.match(seen.screen('w'), /failed to resolve reference "registry\.example:5000\/shop\/api:2": failed to do/)
     })
 
     test('has one alert, which names the error and does not read like a start', context => {
@@ -144,7 +144,7 @@ test('the cause of a stuck task replaces that of the crash before it', context =
   setDns(seen, true)
   delete simulator.world.machines.node1.images[OLD]
   simulator.inject({ kind: 'kill-container', taskId: seen.swarm.tasks()[0].ID, exitCode: 1 })
-  assert.match(seen.pass(40, 5).screen(), /stays Preparing: node1 can't resolve/)
+  assert.match(seen.pass(40, 5).screen(), /can't pull \S+ node1 can't resolve/)
   assert.ok(listSummaries(seen)[0].includes(STUCK), listSummaries(seen)[0])
   assert.match(readWhy(seen), /does not pull again/)
 })
@@ -180,5 +180,5 @@ test('one-line texts about a rejected pull begin with the reason, and w has the 
     assert.match(text, /can't pull: pull access denied/)
     assert.doesNotMatch(text, /failed to resolve/)
   }
-  assert.match(readWhy(seen), /failed to resolve reference "\S+": pull access denied/)
+  assert.match(seen.screen('w'), /failed to resolve reference "\S+": pull access denied/)
 })

@@ -1,5 +1,5 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
-import { capitalise, capitaliseFirstLetter } from '../../../basics/text.ts'
+import { capitalise, capitaliseFirstLetter, joinSentences } from '../../../basics/text.ts'
 import type { Remedy } from '../../../operations/remedies/remedy.ts'
 import type { ClusterService, NodeIndex } from '../../../swarm/cluster/cluster.ts'
 import { isInCrashLoop } from '../../../swarm/cluster/crash-loops.ts'
@@ -11,7 +11,7 @@ import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
 import { explainLoss, formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { describeTaskEnd, formatFailureReason, PROBABLY_UNHEALTHY } from '../../../swarm/cluster/task-end.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
-import { hasFailedOrWasLost, hasFailedToStart, UNHEALTHY_ERROR } from '../../../swarm/life/outcome.ts'
+import { hasFailedOrWasLost, hasFailedToStart, isEvicted, UNHEALTHY_ERROR } from '../../../swarm/life/outcome.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type DatedChange, listServiceChanges } from './changes.ts'
@@ -42,7 +42,7 @@ export type SlotExplanation = Reasons & {
 }
 
 type Reasons = {
-  /** One sentence that the data shows. */
+  /** No more than the data shows. */
   readonly cause: string
   readonly guess: string
   /** The cause as a clause for one line. */
@@ -64,7 +64,7 @@ export const explainSlot = memoize((context: SlotContext): SlotExplanation => {
   const obstacle = isFailing || (failures === null && task?.error) ? '' : findObstacle(context)
   return {
     ...reasons,
-    cause: reasons.cause || explainObstacle(context, obstacle),
+    cause: joinSentences(explainObstacle(context, obstacle), reasons.cause),
     task,
     state: task === null ? '' : nameState(context, task, isFailing ? failures : null),
     failures,
@@ -118,6 +118,7 @@ function nameState({ service, slot, cluster }: SlotContext, task: Task, failures
     return `${cannot} pull ${formatImage(task.image)}`
   if (isHeldUp) return `stays ${capitalise(task.state)}`
   if (hasFailedToStart(task)) return `${cannot} start`
+  if (isEvicted(task)) return 'taken off its node'
   if (task.state === 'orphaned') return 'lost with its node'
   if (task.state === 'complete') return isLoop ? 'keeps exiting' : 'exited'
   if (task.exitCode === null || UNHEALTHY_ERROR.test(task.error)) return isLoop ? 'keeps failing' : 'failed'
@@ -129,7 +130,7 @@ function findReasons(context: SlotContext, task: Task | null, needsCause: boolea
   if (task === null) return { ...NO_CAUSE, error: '', exit: '' }
   const { cause, guess, brief } = needsCause ? findCause(context, task) : NO_CAUSE
   const { exitCode } = describeTaskEnd(task, null)
-  const hasExited = exitCode !== null && task.state !== 'shutdown' && !hasFailedToStart(task)
+  const hasExited = exitCode !== null && ['failed', 'complete'].includes(task.state) && !hasFailedToStart(task)
   const exit = brief === '' ? formatFailureReason({ error: '', exitCode }) : `exit code ${exitCode}`
   const error = brief !== '' || (hasExited && PLAIN_EXIT.test(task.error)) ? '' : task.error
   return { cause, guess, brief, error, exit: hasExited ? exit : '' }

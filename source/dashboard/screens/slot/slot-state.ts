@@ -45,7 +45,9 @@ export function formatLastKnown(state: State, context: SlotContext): string | nu
     return `Unknown: ${node} has stopped. ${slot.name} was ${task.state} there at ${time}`
   if (slot.downReason !== null && slot.downReason.kind !== 'unreported')
     return `${slot.name} was not running at ${time}. There is no newer data`
-  return slot.isRunning ? `${slot.name} was running on ${node} at ${time}. There is no newer data` : null
+  return slot.isRunning || slot.downReason !== null
+    ? `${slot.name} was ${task?.state} on ${node} at ${time}. There is no newer data`
+    : null
 }
 
 const nameNode = (id: string, { cluster }: SlotContext): string => (id === '' ? 'no node' : formatNodeName(id, cluster))

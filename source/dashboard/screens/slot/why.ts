@@ -93,7 +93,7 @@ const changeFacts = (context: SlotContext): readonly Fact[] =>
     explainSlot(context).changes.map(({ when, text, recorded }, index) => ({
       name: String(index),
       parts: [span(`${when}: `, QUIET), span(text)],
-      maxRows: 2,
+      maxRows: index === 0 ? 3 : 2,
       copies: `${when}: ${recorded}`,
       opens: screenOf({ kind: 'service', id: context.service.service.id }),
     })),

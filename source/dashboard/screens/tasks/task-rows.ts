@@ -5,6 +5,7 @@ import { joinedPartsOf, memoizeUntilChanged } from '../../../swarm/cluster/build
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
 import { isInCrashLoop } from '../../../swarm/cluster/crash-loops.ts'
 import { formatEachPort } from '../../../swarm/cluster/docker-format.ts'
+import { findReplacementBlocker } from '../../../swarm/cluster/down-reason.ts'
 import { findActivity, hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
 import { findNotableServices, findNotableSlots, findOldestRecentFailure } from '../../../swarm/cluster/notable.ts'
 import { findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
@@ -81,6 +82,7 @@ export function listTaskRows(state: State): readonly TaskRow[] {
 export function findExplainedTask(state: State): Task | null {
   const [slot, service, cluster] = [findShownSlot(state), findShownService(state), state.swarm.reading?.cluster]
   if (slot === null || service === null || cluster === undefined) return null
+  if (findReplacementBlocker(slot) !== null) return slot.liveTask
   const isBetweenCrashes = slot.isRunning && isInCrashLoop(service, slot, cluster)
   return (isBetweenCrashes ? slot.tasks.find(hasEndedByItself) : null) ?? findMostRelevantTask(slot)
 }

@@ -53,7 +53,7 @@ test('a confirmation warns of the node that could not pull, and plans with the s
 test('the force update ends it once the scenario has repaired the name server', async t => {
   const dashboard = await confirm(t, ':drain w1')
   await dashboard.pass(310_000)
-  assert.match(dashboard.screen(), /shop_web +5 min +stays Preparing: spare can't resolve docker\.io/)
+  assert.match(dashboard.screen(), /shop_web +5 min +can't pull web:1: spare can't resolve docker\.io/)
   await dashboard.enter(':force shop')
   await dashboard.pass(2000)
   await dashboard.press('y')

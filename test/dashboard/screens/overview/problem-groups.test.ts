@@ -67,10 +67,7 @@ const readHint = (session: AppOnSwarm) => readPanel(draw(session), 'Problems').c
 test('a node that is down shares the entry of its services, until the panel has the focus', () => {
   const session = watch({ db: ON_NODE5, queue: ON_NODE5 })
   session.swarm.strike('node5', 'kill')
-  assert.deepEqual(readProblems(session.pass(40)), [
-    '✗ 2 services wait for node5: node is down: heartbeat failure',
-    'db, queue',
-  ])
+  assert.deepEqual(readProblems(session.pass(40)), ['✗ 2 services wait for node5: node is down', 'db, queue'])
   assert.equal(readHint(session), '')
   while (session.app.view.focus !== 'problems') session.press('tab')
   assert.match(readProblems(session).join('\n'), /^› ▲ node5: node is down.*\n✗ db: node5 is down, /)

@@ -233,7 +233,7 @@ test('an eviction is the cause only until a later task has run', context => {
   swarm.create(serviceSpec('db', { constraints: ['node.labels.db==yes'] }))
   const seen = new Onlookers(context, swarm).pass(30, 10)
   label({})
-  assert.match(seen.pass(30, 10).why(), /^cause: node2 no longer met the constraints/m)
+  assert.match(seen.pass(30, 10).why(), /^cause: .*node2 no longer met the constraints/m)
   label({ db: 'yes' })
   assert.doesNotMatch(seen.pass(60, 10).why(), /^cause/m)
   swarm.strike('node2', 'poweroff')
