@@ -24,6 +24,7 @@ export const EXIT_OUTPUT = 74
 export const EXIT_NOT_EXECUTABLE = 126
 export const EXIT_NOT_FOUND = 127
 export const EXIT_SIGINT = 130
+export const EXIT_SIGABRT = 134
 export const EXIT_SIGKILL = 137
 export const EXIT_SIGTERM = 143
 

@@ -89,7 +89,6 @@ export const capitalise = (word: string): string => word.slice(0, 1).toUpperCase
 /** Leaves all other letters unchanged: the text can contain names. */
 export const capitaliseFirstLetter = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
 
-/** `1 task`, `3 tasks`. */
 /** Gives a sentence a small first letter, so that it can follow a colon. Only common words change: names keep their case. */
 export const continueSentence = (text: string): string => text.replace(COMMON_FIRST_WORD, word => word.toLowerCase())
 
@@ -98,6 +97,7 @@ const COMMON_FIRST_WORD = /^(?:An?|Another|At|Its?|Memory|Neither|The|Usually) /
 /** Leaves out empty sentences. The last one gets no full stop. */
 export const joinSentences = (...sentences: readonly string[]): string => sentences.filter(Boolean).join('. ')
 
+/** `1 task`, `3 tasks`. */
 export const formatCount = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 /** Decodes a part of a URL, `a%20b`. Returns text with an invalid encoding unchanged. */

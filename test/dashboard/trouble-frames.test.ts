@@ -134,7 +134,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
         }),
       ],
     },
-    expectedTexts: [/The update is paused Exit code 3, once on w1/, /1 old task still runs/, /shop\.1 is running/],
+    expectedTexts: [/The update is paused .* Exit code 3, once on w1/, /1 old task still runs/, /shop\.1 is running/],
   },
   'node-down': {
     ...REPORTED_SWARMS['global-on-dead-node'],

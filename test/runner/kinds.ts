@@ -65,6 +65,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/screens/plain-words',
     'dashboard/screens/problems',
     'dashboard/screens/real-stacks',
+    'dashboard/screens/slot/incidents',
     'dashboard/screens/slot/one-look',
     'dashboard/screens/steady-columns',
     'dashboard/screens/top/top',

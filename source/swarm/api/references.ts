@@ -23,6 +23,6 @@ export type LogTailRef = {
   readonly kind: 'log-tail'
   readonly taskId: string
   readonly serviceId: string
-  /** Equal for tasks of one version that have ended alike. `null` while the task runs, and its log can still grow. */
+  /** Equal for tasks of one service and version that have ended alike. `null` while the task runs, and its log can still grow. */
   readonly end: string | null
 }

@@ -167,7 +167,7 @@ function formatCause(
 }
 
 /** The setting that keeps Swarm from replacing a task that has ended in this state; `''` if there is none. */
-function findRestartRule(state: Task['state'], service: Service): string {
+export function findRestartRule(state: Task['state'], service: Service): string {
   if (isLeftEnded(state, service)) return `the restart condition is ${service.restartCondition}`
   return service.settings.restart.maxAttempts === 0 ? '' : 'max_attempts is used up'
 }

@@ -49,7 +49,7 @@ export const PULL: ErrorStep = {
       sentence: /^No such image/,
       cause: failure => `${failure.node} could not pull the image`,
       guess: guessPullFailure,
-      brief: guessPullFailure,
+      brief: () => 'no such image, or no access to its registry',
       fixes: failure => [
         pullByHand(failure),
         ...(isOnlyTagNew(failure) ? [CORRECT_TAG] : sendLogin(failure)),

@@ -32,6 +32,17 @@ export function createLogTail(
 export const findLastErrorLine = (lines: readonly string[]): number =>
   lines.findLastIndex(line => ERROR_WORD.test(line) && !STACK_FRAME.test(line))
 
-const ERROR_WORD = /error|exception|fatal|emerg|panic/i
+const ERROR_WORD = /(?<!\b(?:0|no) )error|exception|fatal|emerg|panic/i
 /** Names of functions and files contain these words too. In order: JavaScript and Java, Python, the two lines of Go. */
 const STACK_FRAME = /^\s+at |^\s+File "|^\s+\S+:\d+(?: \+0x\w+)?$|^[\w./*()-]+\([^()]*\)$/
+
+/** For a place with little room: leaves out the time at the start, and all but the message of a structured line. */
+export function shortenLogLine(line: string): string {
+  const messages = STRUCTURED.test(line) ? Array.from(line.matchAll(MESSAGE_FIELD), ([, text]) => text) : []
+  return messages.join(': ') || line.trim().replace(TIMESTAMP, '')
+}
+
+/** JSON or logfmt. */
+const STRUCTURED = /^(?:\{"|(?:time|ts|t|level)=)/
+const MESSAGE_FIELD = /\b(?:msg|message|err|error)(?:": ?|=)"((?:[^"\\]|\\.)+)"/g
+const TIMESTAMP = /^\[?\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+(?:Z| ?[+-]\d\d:?\d\d| UTC)?\]?\s+/

@@ -23,6 +23,8 @@ export function createValueMasker({ variables, secrets, names }: KnownValues): (
   const valuesByName = Map.groupBy(pairs, ([name]) => name)
   const bareValues = longestFirst([
     ...secrets.flatMap(secret => secret.split('\n').flatMap(line => spell(line.trim()))),
+    // A key or a certificate is printed line by line.
+    ...pairs.flatMap(([, value]) => listLongLines(value).flatMap(spell)),
     ...pairs.flatMap(([name, value]) =>
       value.length >= LONG_VALUE || name === '' || (isSecretName(name) && !SWITCH_VALUE.test(value))
         ? spell(value)
@@ -99,10 +101,18 @@ export function splitVariable(variable: string): readonly [name: string, value: 
   return [name, variable.slice(name.length + 1)]
 }
 
-/** A program can print a value as JSON, in which Go escapes the characters of HTML. */
+const listLongLines = (value: string): readonly string[] =>
+  value.includes('\n') ? value.split('\n').flatMap(line => (line.trim().length >= LONG_VALUE ? line.trim() : [])) : []
+
+/** A program can print a value in a URL, or as JSON, in which Go escapes the characters of HTML. */
 function spell(value: string): readonly string[] {
   const json = JSON.stringify(value).slice(1, -1)
-  return [value, json, json.replace(/[&<>]/g, sign => `\\u00${sign.charCodeAt(0).toString(16)}`)]
+  return [
+    value,
+    encodeURIComponent(value.toWellFormed()),
+    json,
+    json.replace(/[&<>]/g, sign => `\\u00${sign.charCodeAt(0).toString(16)}`),
+  ]
 }
 
 const longestFirst = (values: readonly string[]): readonly string[] =>

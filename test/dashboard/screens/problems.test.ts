@@ -74,7 +74,7 @@ const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
   ],
   'ghost-tasks': [],
   'slow-and-old': [
-    /^auth 25 s\+ can't pull reg.lan:5000\/auth:7: usually the name or tag/,
+    /^auth 25 s\+ can't pull reg.lan:5000\/auth:7: no such image, or no access/,
     /^shop 60 min update stalled at 1\/4/,
   ],
   'still-update': [/^shop 60 min update stalled at 1\/4: Swarm replaces no further task$/],
@@ -120,7 +120,7 @@ for (const [scenario, seconds, expected] of [
     90,
     [
       /^api \d+ s rolled back from api:5\.0: fatal: no configuration value for API_REGION$/,
-      /^web 8\d s update paused; can't pull shop\/web:2.0: usually the tag is wrong/,
+      /^web 8\d s update paused; can't pull shop\/web:2.0: no such image, or no access/,
     ],
   ],
   [

@@ -275,7 +275,7 @@ describe('a new task that no node takes during a stop-first update', () => {
 
   test('also in a global service', t => {
     const seen = stopSlowly(t, { port: 9090, replicas: 'global' })
-    assert.match(look(seen).page, /^state: Stopping \d s on node\d: the new task starts afterwards/m)
+    assert.match(look(seen).page, /^state: .* Stopping \d s on node\d: the new task starts afterwards/m)
   })
 
   const addPort = (_, spec) => Object.assign(spec, { EndpointSpec: boundSpec('', { port: 80 }).EndpointSpec })

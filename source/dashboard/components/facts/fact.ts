@@ -1,10 +1,9 @@
 import type { Consequence } from '../../../operations/consequences/consequence.ts'
 import type { RemedyAction } from '../../../operations/remedies/remedy.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
-import type { TaskState } from '../../../swarm/rules/task-states.ts'
 import { type Row, type Span, span, textOfRow } from '../../../text/row.ts'
 import type { Glyphs } from '../../../text/theme/glyphs.ts'
-import { KEY, type Look, PLAIN, STRONG, taskStateLook } from '../../../text/theme/theme.ts'
+import { KEY, type Look, PLAIN, STRONG } from '../../../text/theme/theme.ts'
 import type { ScreenRef } from '../../state/screen.ts'
 import { drawMeterBar, type MeterBar } from '../meter.ts'
 
@@ -41,8 +40,7 @@ export type Fact = {
   readonly copies?: string
 }
 
-/** Text, a meter, or the sign of a task state. */
-export type FactPart = Span | MeterBar | { readonly state: TaskState }
+export type FactPart = Span | MeterBar
 
 export const meter = (share: number, look: Look = PLAIN): MeterBar => ({
   share: Math.min(1, Math.max(0, share)),
@@ -87,7 +85,6 @@ export const textOfFact = ({ parts, command = '' }: Pick<Fact, 'parts' | 'comman
 export function partsRow(parts: readonly FactPart[], glyphs: Glyphs): Row {
   return parts.flatMap(part => {
     if ('text' in part) return part
-    if ('state' in part) return span(`${glyphs.states[part.state]} `, taskStateLook(part.state))
     const { share } = part
     const cells = Math.round(share * METER_CELLS)
     // Only 0 and 1 look empty and full.

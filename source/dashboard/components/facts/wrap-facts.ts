@@ -1,6 +1,6 @@
 import { textWidth } from '../../../basics/cells.ts'
 import { isRed } from '../../../operations/consequences/consequence.ts'
-import { type Row, span } from '../../../text/row.ts'
+import { type Row, span, textOfRow } from '../../../text/row.ts'
 import { DANGER, KEY, QUIET } from '../../../text/theme/theme.ts'
 import type { Typesetter } from '../../../text/typesetter.ts'
 import { drawRisk, levelSign } from '../level.ts'
@@ -18,7 +18,7 @@ type WrapOptions = {
 export function wrapFacts(
   facts: readonly Fact[],
   panelWidth: number,
-  { layOut, fit, measure, truncate, wrap, glyphs }: Typesetter,
+  { layOut, fit, measure, takeFitting, truncate, wrap, glyphs }: Typesetter,
   { selectedId = null, canAct = false }: WrapOptions = {},
 ): readonly (readonly Row[])[] {
   const labelWidth = Math.max(0, ...facts.map(({ label }) => textWidth(label))) + LABEL_GAP
@@ -29,9 +29,12 @@ export function wrapFacts(
     const bullet = canAct && action ? { sign: `${glyphs.folded} `, signLook: KEY } : { sign: '· ', signLook: QUIET }
     if (isFolded && id !== selectedId) {
       const risk = warnings.some(isRed) ? [span(`  ${levelSign(DANGER)} risky`, DANGER)] : []
-      return [
-        [...truncate([span(hasBullet ? bullet.sign : '', bullet.signLook), ...text], width - measure(risk)), ...risk],
-      ]
+      const sign = span(hasBullet ? bullet.sign : '', bullet.signLook)
+      const room = width - measure([sign, ...risk])
+      const clauses = textOfRow(text)
+        .split('; ')
+        .map(clause => [span(clause)])
+      return [[sign, ...truncate(takeFitting(clauses, span('; '), room), room), ...risk]]
     }
     // Wrapping would drop the indentation of a single row.
     if (maxRows !== undefined) return maxRows === 1 ? [truncate(text, width)] : wrap(text, width, { maxRows })

@@ -86,13 +86,15 @@ function dueAt(state: State, ref: ResourceRef, shown: readonly ResourceRef[]): n
   return isValueDropped(resource) ? state.now : resource.requestedAt + REFRESH_INTERVAL_MS
 }
 
-/** The log of an ended task does not change, so only `fetchNow` repeats its request. One log is read at a time. */
+/** The log of an ended task does not change, so only `fetchNow` repeats its request. A service has one request at a time. */
 function logTailDueAt(
   { swarm: { polling, resources }, now }: State,
   ref: LogTailRef,
   resource: Resource | null,
 ): number {
-  const isBusy = Object.values(resources).some(other => isLogTail(other) && other.requestId !== null)
+  const isBusy = Object.values(resources).some(
+    other => isLogTail(other) && other.ref.serviceId === ref.serviceId && other.requestId !== null,
+  )
   if (isBusy || polling.link.kind !== 'live') return Number.POSITIVE_INFINITY
   if (resource === null || resource.requestedAt === Number.NEGATIVE_INFINITY) return now
   return ref.end === null ? resource.requestedAt + REFRESH_INTERVAL_MS : Number.POSITIVE_INFINITY

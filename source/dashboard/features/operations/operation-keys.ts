@@ -2,11 +2,14 @@ import type { OnNode } from '../../../operations/changes/node-operation.ts'
 import type { OnService } from '../../../operations/changes/service-operation.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import { targetKindOf, type ValueOperationKind } from '../../../operations/values/value-request.ts'
+import { judgePreviousVersion } from '../../../swarm/cluster/earlier-versions.ts'
 import { isServiceFailing } from '../../../swarm/cluster/update-condition.ts'
+import { hasVersionToReturnTo } from '../../../swarm/cluster/versions.ts'
 import { hasRollbackFix } from '../../screens/doctor/diagnosis.ts'
 import { problemsOf } from '../../screens/problems/problems.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findAdvisedNodeIds, findShownNodeId } from '../../screens/shown-service.ts'
+import { findShownContext } from '../../screens/slot/shown-slot.ts'
 import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { Action, CommandObjectKind, PromptCommand } from '../../state/action.ts'
 import { warn } from '../../state/change-state.ts'
@@ -138,8 +141,7 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     description: 'roll back to the previous version',
     barLabel: 'roll back',
     effect: 'rolls back a service',
-    // The why page shows the last change, which the key undoes.
-    isUrgent: state => isRollbackAdvised(state) || currentView(state).screen.kind === 'slot',
+    isUrgent: state => isRollbackAdvised(state) || showsUndoableChange(state),
     isMisleading: failsWithoutWayBack,
     command: {
       name: 'rollback',
@@ -276,6 +278,13 @@ function explainTaskRemoval(state: State): string | null {
 function isRollbackAdvised(state: State): boolean {
   const [id] = targetServices(state)
   return id !== undefined && hasRollbackFix(id, state)
+}
+
+/** Whether the why page is open, and nothing speaks against the version before the change that it shows. */
+function showsUndoableChange(state: State): boolean {
+  const context = findShownContext(state)
+  if (context === null || !hasVersionToReturnTo(context.service.service)) return false
+  return ['worked', 'unknown'].includes(judgePreviousVersion(context.service, context.cluster))
 }
 
 function failsWithoutWayBack(state: State): boolean {

@@ -18,7 +18,7 @@ import { SLOTS } from '../slots/slots-panel.tsx'
 import { isOverviewChart, listCharts, MIN_CHART_WIDTH } from './overview-charts.tsx'
 import { measureNarrowNodes, measureReservedRole, OVERVIEW_NODES } from './overview-nodes.tsx'
 import { measureNarrowServices, OVERVIEW_SERVICES } from './overview-services.tsx'
-import { listProblemLogs, measureProblems, PROBLEMS } from './problems-panel.tsx'
+import { findProblemLog, measureProblems, PROBLEMS } from './problems-panel.tsx'
 import { measureQuorumWidth, QUORUM } from './quorum.tsx'
 import { listServiceLines } from './service-lines.ts'
 
@@ -40,7 +40,7 @@ function listNeededLogs(view: View, state: State): readonly LogTailRef[] {
   const { size, navigation } = state.ui
   if (problemsOf(state).size === 0 || view.isHidden || navigation.isHelpOpen || isTerminalTooSmall(size)) return []
   const { columns, rows } = bodySize(size)
-  return listProblemLogs(state, measureHealth(state, { width: columns, height: rows }).healthHeight)
+  return findProblemLog(state, measureHealth(state, { width: columns, height: rows }).healthHeight)
 }
 
 /** The band with the quorum and the problems. Only problems that do not fit take rows from the slots. */

@@ -28,7 +28,10 @@ export function drawProblems(state: State, problems: readonly ProblemGroup[], ar
   return problems.map((problem, index) => draw(problem, (needed[index] ?? 1) + (spare[index] ?? 0)))
 }
 
-/** The lines for each problem's name and the start of its cause. A failure that does not fit gets two. `hasMembers`: also for all services of a group. */
+/**
+ * The lines for each problem's name and the start of its cause. A failure that does not fit gets two. `hasMembers`: also for
+ * all services of a group.
+ */
 export function measureProblemRows(
   state: State,
   problems: readonly ProblemGroup[],
@@ -54,46 +57,55 @@ const hasShortName = (state: State, { name, members }: ProblemGroup, width: numb
   members === undefined && typesetterOf(state).measure(name) <= Math.max(MIN_NAME_WIDTH, width * 0.4)
 
 function drawProblem(state: State, problem: ProblemGroup, nameWidth: number, area: Area): readonly Row[] {
-  const { measure, fit, fitDomain, shorten, wrap } = typesetterOf(state)
+  const { measure, fit, fitDomain, shorten } = typesetterOf(state)
   const { width, height } = area
   const { text, age, failure } = problem.explain(state)
   const time = age === null ? '' : `${formatShortDuration(age.ms)}${age.isMinimum ? '+' : ''}`
   const look = problemLook(problem)
-  /** Wraps the words beside `start`. */
-  const drawBeside = (start: Row, words: string, maxRows: number) => {
-    const room = width - measure(start)
-    return wrap(fitDomain(toRow(words), room), room, { maxRows }).map((line, index) => [
-      ...(index === 0 ? start : [span(' '.repeat(measure(start)))]),
-      ...line,
-    ])
-  }
-  /** The reason of a failure gets rows of its own if it does not fit. In a single row, it replaces the words before it. */
-  const drawFailure = (start: Row, { lead, reason }: FailureText) => {
-    const room = width - measure(start)
-    const hidesReason = measure(lead) + Math.min(measure(toRow(reason)), MIN_REASON_WIDTH) > room
-    if (height === 1) return drawBeside(start, hidesReason ? reason : text, 1)
-    if (measure(toRow(text)) <= room || (lead === '' && room >= MIN_REASON_WIDTH))
-      return drawBeside(start, text, height)
-    const below = measure(toRow(reason)) <= room ? span(' '.repeat(measure(start))) : INDENT
-    return [...drawBeside(start, lead, 1), ...drawBeside([below], reason, height - 1)]
-  }
   // The causes begin in the same column at every age.
   const ageCell = span(` ${time.padStart(AGE_WIDTH)}  `, QUIET)
   if (hasShortName(state, problem, width)) {
     const start = [drawLevel(look), span(' '), ...fit([span(problem.name, look)], nameWidth), ageCell]
-    return failure === undefined ? drawBeside(start, text, height) : drawFailure(start, failure)
+    return failure === undefined ? drawBeside(state, start, text, area) : drawFailure(state, start, failure, area)
   }
   const { members } = problem
   const maxNameWidth = width - INDENT.text.length - measure([ageCell]) - (height > 1 ? 0 : MIN_CAUSE_WIDTH)
   const name = members === undefined ? shorten(namesOf(listProblems(state)), maxNameWidth)(problem.name) : problem.name
   const head = [drawLevel(look, name), span(time === '' ? '  ' : `  ${time}  `, QUIET)]
-  if (failure !== undefined && members === undefined) return drawFailure(head, failure)
+  if (failure !== undefined && members === undefined) return drawFailure(state, head, failure, area)
   const whole = fitDomain([...head, ...toRow(text)], width)
   const lines =
     height === 1 || measure(whole) + AGE_WIDTH - time.length <= width
       ? [whole]
-      : [fitDomain(head, width), ...drawBeside([INDENT], text, height - 1)]
+      : [fitDomain(head, width), ...drawBeside(state, [INDENT], text, { width, height: height - 1 })]
   return [...lines, ...drawMembers(state, members ?? [], { width, height: height - lines.length })]
+}
+
+/** Wraps the words beside `start`. */
+function drawBeside(state: State, start: Row, words: string, { width, height }: Area): readonly Row[] {
+  const { measure, fitDomain, wrap } = typesetterOf(state)
+  const room = width - measure(start)
+  return wrap(fitDomain(toRow(words), room), room, { maxRows: height }).map((line, index) => [
+    ...(index === 0 ? start : [span(' '.repeat(measure(start)))]),
+    ...line,
+  ])
+}
+
+/** The reason of a failure gets rows of its own if it does not fit. In a single row, the words before it become fewer. */
+function drawFailure(state: State, start: Row, { lead, shortLead, reason }: FailureText, area: Area): readonly Row[] {
+  const { measure } = typesetterOf(state)
+  const { width, height } = area
+  const room = width - measure(start)
+  const reasonWidth = measure(toRow(reason))
+  const showsEnough = measure(lead) + Math.min(reasonWidth, MIN_REASON_WIDTH) <= room
+  if (height === 1) return drawBeside(state, start, (showsEnough ? lead : shortLead) + reason, area)
+  if (measure(lead) + reasonWidth <= room || (lead === '' && showsEnough))
+    return drawBeside(state, start, lead + reason, area)
+  const below = reasonWidth <= room ? span(' '.repeat(measure(start))) : INDENT
+  return [
+    ...drawBeside(state, start, lead, { width, height: 1 }),
+    ...drawBeside(state, [below], reason, { width, height: height - 1 }),
+  ]
 }
 
 /** As many whole names as fit, and the number of the others. */

@@ -27,7 +27,7 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { emptyText, findSelectedId, findSelectedRow, listRows } from '../panels/rows.ts'
 import { useClickableRows } from '../panels/use-list.ts'
 import { formatDownServices } from '../problems/down-services.ts'
-import { listNeededErrorLogs } from '../problems/error-line.ts'
+import { findNextErrorLog } from '../problems/error-line.ts'
 import { groupProblems, listNodesToActivate, type ProblemGroup } from '../problems/problem-groups.ts'
 import { adviseWithoutLeader, type ListedProblem, listProblems } from '../problems/problem-list.ts'
 import { problemLook } from '../problems/problems.ts'
@@ -190,11 +190,14 @@ function chooseProblems(
   return { shown: problems.slice(first, end), hidden: [...problems.slice(end), ...problems.slice(0, first)] }
 }
 
-/** The logs for the problems that are in sight. `height`: of the panel. */
-export const listProblemLogs = (state: State, height: number): readonly LogTailRef[] =>
-  chooseProblems(state, height - BORDER_ROWS, currentView(state).focus === PROBLEMS.name).shown.flatMap(problem =>
-    listNeededErrorLogs(state, problem.explain(state)),
+/** A log for one of the problems that are in sight. `height`: of the panel. */
+export function findProblemLog(state: State, height: number): readonly LogTailRef[] {
+  const { shown } = chooseProblems(state, height - BORDER_ROWS, currentView(state).focus === PROBLEMS.name)
+  return findNextErrorLog(
+    state,
+    shown.map(problem => problem.explain(state)),
   )
+}
 
 /**
  * The height that shows every cause, and the advice of the banner, within `limit`. One other problem asks for none,

@@ -54,7 +54,7 @@ export function layoutTwo(body: Area, focus: string, parts: Parts): ScreenLayout
   return { top, bands: [[placeAlone(upper, { width, height: upperHeight })], lowerBand(area, focus, parts)] }
 }
 
-export function lowerBand(area: Area, focus: string, { lower, beside, shownBeside }: Parts): Band {
+function lowerBand(area: Area, focus: string, { lower, beside, shownBeside }: Parts): Band {
   const all = [...lower, ...beside]
   if (shownBeside === null || area.width < WIDE_COLUMNS) {
     return [{ panel: findPanelNamed(focus, all) ?? lower[0], area, tabs: all }]

@@ -10,10 +10,12 @@ export type Cause = {
   readonly failure?: FailureText | undefined
 }
 
-/** The two parts of the text about a failure. */
+/** The parts of the text about a failure. */
 export type FailureText = {
   /** `update paused; keeps crashing: `. May be `''`. */
   readonly lead: string
+  /** The part of the lead without which the reason would mislead: `rolled back: `. May be `''`. */
+  readonly shortLead: string
   readonly reason: string
   /** The slot, if the reason is only an exit code and its log may say more. */
   readonly crashed: SlotContext | null

@@ -1,9 +1,11 @@
+import { EXIT_SIGABRT, EXIT_SIGTERM } from '../../../basics/exit-codes.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import { findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
 import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from '../../../swarm/cluster/failure-series.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
+import { findRestartRule } from '../../../swarm/cluster/shortage.ts'
 import { judgeSlot } from '../../../swarm/cluster/slot-condition.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
 import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
@@ -11,6 +13,7 @@ import {
   findPausingFailure,
   findTaskThatStoppedUpdate,
   findUpdateStop,
+  hasUnfinishedUpdate,
 } from '../../../swarm/cluster/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
@@ -48,8 +51,8 @@ export function listServiceCauses(
 
 type Owner = { readonly state: State; readonly entry: ClusterService; readonly cluster: Cluster }
 
-/** Prints the explanation of a slot as one line: `keeps crashing: exit code 1`. A `verdict` replaces the state of a crash. */
-function formatExplanation(context: SlotContext, verdict: string): Omit<Cause, 'age'> {
+/** Prints the explanation of a slot as one line: `keeps crashing: exit code 1`. A `verdict` replaces the state of a crash, and `detail` follows it. */
+function formatExplanation(context: SlotContext, verdict: string, detail = ''): Omit<Cause, 'age'> {
   const explanation = explainSlot(context)
   const { task, state, obstacle, brief, error, exit } = explanation
   if (obstacle !== '') return { text: context.slot.isRunning ? `update waits: ${obstacle}` : obstacle }
@@ -58,10 +61,16 @@ function formatExplanation(context: SlotContext, verdict: string): Omit<Cause, '
     return { text: `${context.slot.name} has no running task` }
   if (brief + error + exit === '') return { text: [verdict, state].filter(Boolean).join(': ') }
   const isPlainCrash = brief + error === ''
-  const words = verdict || (isPlainCrash ? state : '')
-  const [lead, reason] = [words && `${words}: `, isPlainCrash ? exit : formatReason(explanation)]
-  return { text: lead + reason, failure: { lead, reason, crashed: isPlainCrash ? context : null } }
+  const words = verdict + detail || (isPlainCrash ? state : '')
+  const [lead, shortLead] = [words && `${words}: `, verdict && `${verdict}: `]
+  const reason = isPlainCrash ? exit : formatReason(explanation)
+  const crashed = isPlainCrash && !wasEndedBySignal(task) ? context : null
+  return { text: lead + reason, failure: { lead, shortLead, reason, crashed } }
 }
+
+/** The signal is then the reason, and an error in the log is an earlier one. Only SIGABRT follows a message. */
+const wasEndedBySignal = ({ exitCode }: Task): boolean =>
+  exitCode !== null && exitCode > 128 && exitCode <= EXIT_SIGTERM && exitCode !== EXIT_SIGABRT
 
 /** The cause of a crash says what has happened by itself, and so does an error. The cause of a failed start does not. */
 function formatReason({ state, brief, error, exit }: SlotExplanation): string {
@@ -72,21 +81,28 @@ function formatReason({ state, brief, error, exit }: SlotExplanation): string {
 /** What has become of a failed slot; `''` while Swarm tries again. */
 function findVerdict({ findings }: BrokenObject, { service, slot, now }: SlotContext): string {
   if (findReplacementBlocker(slot) !== null) return 'update waits'
-  if (slot.downReason?.kind === 'ended' && now - slot.downReason.since >= SLOW_STARTUP_MS)
+  const reason = slot.downReason
+  if (
+    reason?.kind === 'ended' &&
+    (findRestartRule(reason.state, service.service) || now - reason.since >= SLOW_STARTUP_MS)
+  )
     return service.kind === 'job' ? 'not restarted for now' : 'not restarted'
-  return findings.some(({ kind }) => kind === 'recovered') ? 'recovered' : ''
+  // In a start-first update, the old task runs while the new ones fail.
+  const hasRecovered = findings.some(({ kind }) => kind === 'recovered') && !hasUnfinishedUpdate(service.service)
+  return hasRecovered ? 'runs again after' : ''
 }
 
 /** `update paused: exit code 1`, by the slot whose task has stopped the update. `message` stands for a task that has not failed. */
 function explainUpdateStop({ state, entry, cluster }: Owner, verdict: string, message: string): Omit<Cause, 'age'> {
+  const detail = formatTriedImage(entry)
   const task = findTaskThatStoppedUpdate(entry)?.task ?? findPausingFailure(entry)
   const slot = task && hasEndedByItself(task) && entry.slots.find(({ tasks }) => tasks.includes(task))
   const context = slot && findSlotContext(state, slot, entry, cluster)
   const isExplained = context && explainSlot(context).failures !== null && explainSlot(context).obstacle === ''
-  return isExplained ? formatExplanation(context, verdict) : { text: `${verdict}: ${message}` }
+  return isExplained ? formatExplanation(context, verdict, detail) : { text: `${verdict}${detail}: ${message}` }
 }
 
-/** ` from api:2`, if the update that has failed had another image. */
+/** ` from api:2`, if Swarm has rolled back an update to another image. */
 function formatTriedImage(entry: ClusterService): string {
   const image = formatShortImage(findTaskThatStoppedUpdate(entry)?.task.image ?? entry.service.image)
   return image === formatShortImage(entry.service.image) ? '' : ` from ${image}`
@@ -109,7 +125,7 @@ function explainOther(finding: Finding, owner: Owner, needsReason: boolean): Cau
       return { ...words, age: since(findStopTime(entry)) }
     }
     case 'update-rolled-back': {
-      const verdict = `${finding.isDone ? 'rolled back' : 'rolling back'}${formatTriedImage(entry)}`
+      const verdict = finding.isDone ? 'rolled back' : 'rolling back'
       return needsReason
         ? { ...explainUpdateStop(owner, verdict, finding.message), age: since(findStopTime(entry)) }
         : null

@@ -8,6 +8,7 @@ import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
 import { createWantedFilter, listKnownTasks } from '../../../swarm/cluster/task-version.ts'
 import { hasVersionToReturnTo, isDeploy, isUpdateSuspect, wasRolledBack } from '../../../swarm/cluster/versions.ts'
 import type { SettingChange } from '../../../swarm/snapshot/diff-specs.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { TaskTemplate } from '../../../swarm/snapshot/task-template.ts'
 import { type ChangeSummary, findChangeTime, listLastChanges, summariseChanges } from '../service/change-summary.ts'
 import type { SlotContext } from './slot-context.ts'
@@ -44,22 +45,31 @@ function describeEarlierDeploy(context: SlotContext): readonly DatedChange[] {
   const seen = earlierDeploys.findLast(one => one.id === id && one.updatedAt <= updatedAt)
   if (seen?.template.unforcedVersion === template.unforcedVersion)
     return describe(formatAge(findChangeTime(seen), now), listLastChanges(seen), context)
-  const { present, other, firstAt } = compareTasks(context)
+  const { present, other, firstAt, isReturn } = compareTasks(context)
   const age = formatAge(Math.min(firstAt, findChangeTime(service.service)), now)
-  return other === undefined ? [] : describe(`${age} or earlier`, diffTemplates(other.template, present), context)
+  const when = `${age} or earlier${isReturn ? ', back to this version' : ''}`
+  return other === undefined ? [] : describe(when, diffTemplates(other.template, present), context)
 }
 
-/**
- * `other`: the newest task of another version. `firstAt`: the creation of the first known task after it. A task stands for
- * the present version, because engines add defaults to the spec of a service that its tasks lack.
- */
-function compareTasks({ service: entry, cluster }: SlotContext) {
+type TaskComparison = {
+  readonly present: TaskTemplate
+  /** The newest task of another version. */
+  readonly other: Task | undefined
+  /** The creation of the first known task after it. */
+  readonly firstAt: number
+  /** The present version has also run before it. */
+  readonly isReturn: boolean
+}
+
+/** A task stands for the present version, because engines add defaults to the spec of a service that its tasks lack. */
+function compareTasks({ service: entry, cluster }: SlotContext): TaskComparison {
   const tasks = listKnownTasks(entry, cluster).toSorted((one, other) => other.createdAt - one.createdAt)
   const present = (tasks.find(createWantedFilter(entry)) ?? entry.service).template
-  const index = tasks.findIndex(
-    ({ template }) => template.unforcedVersion !== present.unforcedVersion || template.placement !== present.placement,
-  )
-  return { present, other: tasks[index], firstAt: tasks[index - 1]?.createdAt ?? Number.POSITIVE_INFINITY }
+  const isPresent = ({ template }: Task): boolean =>
+    template.unforcedVersion === present.unforcedVersion && template.placement === present.placement
+  const index = tasks.findIndex(task => !isPresent(task))
+  const firstAt = tasks[index - 1]?.createdAt ?? Number.POSITIVE_INFINITY
+  return { present, other: tasks[index], firstAt, isReturn: tasks.findLastIndex(isPresent) > index }
 }
 
 function diffTemplates(older: TaskTemplate, newer: TaskTemplate): readonly SettingChange[] {

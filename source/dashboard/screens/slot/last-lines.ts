@@ -1,15 +1,11 @@
 import { formatShellCommand } from '../../../basics/shell-command.ts'
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { logDriverRemedy } from '../../../operations/remedies/remedies-for-service.ts'
-import type { LogTailRef } from '../../../swarm/api/references.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { createFailureKey } from '../../../swarm/cluster/failures.ts'
-import { discardsLog, explainLogDriver } from '../../../swarm/cluster/log-driver.ts'
-import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
+import { discardsLog } from '../../../swarm/cluster/log-driver.ts'
 import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
-import { hasFailedToStart } from '../../../swarm/life/outcome.ts'
-import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { findLastErrorLine } from '../../../swarm/logs/tail.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
@@ -18,13 +14,13 @@ import { QUIET, STRONG } from '../../../text/theme/theme.ts'
 import { type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { keyHint } from '../../state/key-hints.ts'
-import { isStale } from '../../state/last-known.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource, tailOf } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 import { explainMissingLogs } from '../logs/log-problems.ts'
 import { foldedRemedyFacts } from '../problems/advice-facts.ts'
 import { explainSlot } from './explanation.ts'
+import { explainUnreadable, listLoggedTasks, tailRef } from './logged-tasks.ts'
 import type { SlotContext } from './slot-context.ts'
 import { countFreeRows } from './why-size.ts'
 
@@ -62,39 +58,6 @@ export function logFacts(state: State, context: SlotContext, kept: readonly Fact
     LABEL,
     [...noteLines, ...fitLines(tail, height)].map((line, index) => ({ ...line, name: String(index), opens, copies })),
   )
-}
-
-/** The newest log that explains the slot. A log that cannot be read is not requested: the call could hang. */
-export function findReadableLog(state: State, context: SlotContext): readonly LogTailRef[] {
-  const [latest] = listLoggedTasks(state, context)
-  return latest === undefined || explainUnreadable(latest, context.cluster) !== null ? [] : [tailRef(latest.task)]
-}
-
-export const tailRef = (task: Task): LogTailRef => ({
-  kind: 'log-tail',
-  taskId: task.id,
-  serviceId: task.serviceId,
-  end: isTerminal(task.state) ? `${task.template.unforcedVersion} ${createFailureKey(task)}` : null,
-})
-
-/**
- * The tasks of the failing version whose program has run, newest first. Without failures, the task that runs or has completed.
- * The past has none, because log lines are not recorded.
- */
-function listLoggedTasks(state: State, context: SlotContext): readonly ObservedTask[] {
-  if (state.past !== null) return []
-  const { service, slot, tasks } = context
-  const { task: explained, failures } = explainSlot(context)
-  const failed = tasks.filter(
-    ({ task }) =>
-      failures !== null &&
-      task.template.unforcedVersion === explained?.template.unforcedVersion &&
-      hasEndedUnexpectedly(task, service.kind) &&
-      !hasFailedToStart(task),
-  )
-  if (explained !== null || isStale(state)) return failed
-  const last = slot.idleReason === null ? slot.runningTasks[0] : slot.tasks.find(({ state }) => state === 'complete')
-  return tasks.filter(({ task }) => task === last)
 }
 
 /** `''` for the log of a task that runs, or that shows the present failure. */
@@ -148,20 +111,6 @@ const noteFact = (text: string): Fact => ({ id: `${LABEL} 0`, label: LABEL, part
 function logDriverFacts(task: Task, { service: { service }, cluster }: SlotContext): readonly Fact[] {
   if (!isTerminal(task.state) || !discardsLog(task) || !discardsLog(service.settings)) return []
   return foldedRemedyFacts(guardRemedies([logDriverRemedy(service, cluster)], cluster), '')
-}
-
-function explainUnreadable({ task, removedAt }: ObservedTask, cluster: Cluster): string | null {
-  const setting = explainLogDriver(task, cluster)
-  if (setting !== null) return `No lines: ${setting}`
-  const entry = cluster.nodeById.get(task.nodeId)
-  if (entry === undefined) return 'No lines: its node has left the swarm'
-  if (removedAt !== null) {
-    const owner = cluster.serviceById.get(task.serviceId)
-    const isLimited = owner?.kind !== 'job' && owner?.service.settings.restart.maxAttempts === 0
-    return `Deleted with its task${isLimited ? `: the task history limit is ${cluster.snapshot.swarm.historyLimit}` : ''}`
-  }
-  const { name, node } = entry
-  return node.state === 'ready' ? null : `Can't be read while ${name} is ${node.state}`
 }
 
 /** Swarm sends an empty log for a removed container too, so the two cases cannot be told apart. */

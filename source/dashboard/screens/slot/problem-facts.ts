@@ -57,8 +57,8 @@ export function problemFacts(state: State, context: SlotContext): readonly Fact[
   const first = { name: 'problem', parts: [drawLevel(problem ? problemLook(problem) : WARNING, headline)] }
   // A trouble of the slot is its state, unless an old task still runs or the reading is stale.
   const needsState = own === '' || isStale(state) || findReplacementBlocker(context.slot) !== null
-  const last = needsState ? [stateLine(state, context, { isFirst: false })] : []
-  return listLines('problem', [{ ...first, ...openNode(context) }, ...details, ...last])
+  const second = needsState ? [stateLine(state, context, { isFirst: false })] : []
+  return listLines('problem', [{ ...first, ...openNode(context) }, ...second, ...details])
 }
 
 const line = (name: string, text: string, look = PLAIN): FactLine => ({ name, parts: text ? [span(text, look)] : [] })

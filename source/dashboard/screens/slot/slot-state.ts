@@ -20,7 +20,7 @@ import type { SlotContext } from './slot-context.ts'
 
 export function formatPresentState(context: SlotContext): string {
   const { slot } = context
-  if (slot.downReason !== null) return formatDownReason(slot.downReason, context)
+  if (slot.downReason !== null) return `${slot.name} is not running. ${formatDownReason(slot.downReason, context)}`
   if (slot.idleReason !== null) return explainIdleSlot(context, slot.idleReason)
   if (!slot.isRunning) return explainMissingTask(context)
   return `${slot.name} is running on ${nameNode(findCurrentTask(slot)?.nodeId ?? '', context)}`

@@ -32,11 +32,13 @@ export function findTroubledTask(context: SlotContext): Task | null {
   )
 }
 
-/** The last failure of a slot that runs or starts again, if it is recent. A change may have removed its cause. */
+/** The last failure of a slot that runs or starts again, if it is recent and at most its repair has followed. */
 export function findRecentFailure({ service: { kind }, slot, tasks, now }: SlotContext): Task | null {
-  const last = tasks.find(({ task }) => countsAsFailure(task, kind))?.task
-  const isDown = !hasCondition(slot, ['working', 'starting', 'finished'])
-  return !isDown && last !== undefined && now - last.stateAt < MAX_FAILURE_AGE_MS ? last : null
+  const index = tasks.findIndex(({ task }) => countsAsFailure(task, kind))
+  const last = tasks[index]?.task
+  if (last === undefined || !hasCondition(slot, ['working', 'starting', 'finished'])) return null
+  const versions = new Set(tasks.slice(0, index + 1).map(({ task }) => task.template.unforcedVersion))
+  return versions.size <= 2 && now - last.stateAt < MAX_FAILURE_AGE_MS ? last : null
 }
 
 /** The live task of the slot, if a step of its start has an error or takes longer than usual. */

@@ -1,7 +1,7 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter } from '../../../basics/text.ts'
-import { explainDockerCounts, formatImageBeside } from '../../../swarm/cluster/docker-format.ts'
+import { explainDockerCounts, formatAge, formatImageBeside } from '../../../swarm/cluster/docker-format.ts'
 import { explainSuspectPeer, findSuspectPeer } from '../../../swarm/cluster/down-peers.ts'
 import { formatFailureTiming } from '../../../swarm/cluster/failures.ts'
 import { explainMissingData, findMissingData } from '../../../swarm/cluster/local-data.ts'
@@ -121,9 +121,10 @@ function detailFacts(context: SlotContext, now: number): readonly Fact[] {
 function timingFacts(context: SlotContext, now: number): readonly Fact[] {
   const { failures, isFailing } = explainSlot(context)
   if (failures === null) return []
-  const last = isFailing && failures.count > 1 ? formatLastFailure(failures, now) : ''
-  const text = [last, formatFailureTiming(failures)].filter(Boolean).join(', ')
-  return text === '' ? [] : [fact('timing', span(capitaliseFirstLetter(text)))]
+  const last = isFailing && failures.count > 1 ? `Last failed ${formatAge(failures.lastAt, now)}` : ''
+  const pace = formatFailureTiming(failures)
+  const text = last === '' ? pace && `Failed ${pace}` : [last, pace].filter(Boolean).join(', ')
+  return text === '' ? [] : [fact('timing', span(text))]
 }
 
 /** For a missing image: the images that the running tasks use, by node. */

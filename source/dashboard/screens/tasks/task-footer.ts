@@ -13,7 +13,7 @@ import type { Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { cutRows } from '../../../text/command.ts'
 import type { Passage, Prose } from '../../../text/passage.ts'
-import type { Row } from '../../../text/row.ts'
+import { type Row, toRow } from '../../../text/row.ts'
 import { DANGER, downReasonLook, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_COLUMNS, TABLE_ROWS } from '../../components/area.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
@@ -40,14 +40,19 @@ type TaskFooter = {
 
 export function useTaskFooter(selected: TaskRow | null, area: Area): TaskFooter {
   const state = useDashboardState()
-  const { layOut } = useTypesetter()
+  const { layOut, wrap } = useTypesetter()
   if (selected === null) return { reasons: [], usage: [] }
-  const reasons = listReasons(state, selected).map(reason => layOut([reason], area.width - BORDER_COLUMNS))
   if (area.height < MIN_HEIGHT_WITH_REASONS) {
     // On the why page, the engine's error is worth more than further tasks.
-    const [error = []] = findFocusedContext(state) === null ? [] : reasons
-    return { reasons: error.length < area.height - TABLE_ROWS ? error : [], usage: [] }
+    const [error] = findFocusedContext(state) === null ? [] : listReasons(state, selected)
+    const maxRows = area.height - TABLE_ROWS - 1
+    const rows =
+      error === undefined || maxRows < 1
+        ? []
+        : wrap(toRow(error.text, error.look), area.width - BORDER_COLUMNS, { maxRows })
+    return { reasons: rows, usage: [] }
   }
+  const reasons = listReasons(state, selected).map(reason => layOut([reason], area.width - BORDER_COLUMNS))
   if (reasons.length === 0) {
     const width = area.width - FOOTER_MARGINS
     return {

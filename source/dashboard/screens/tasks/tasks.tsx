@@ -238,6 +238,7 @@ function drawError({ task, isHistory }: TaskRow, { state, isNarrow }: CellContex
   if (describeTaskEnd(task, service).isProbablyUnhealthy) return span('probably unhealthy', look)
   // The why page has the whole error below the selected task.
   if (isErrorExplained(state, task.error) && hasFailedToStart(task)) return span('did not start', look)
+  if (isErrorExplained(state, task.error) && task.exitCode) return span(`exit code ${task.exitCode}`, look)
   return span(isNarrow || currentView(state).screen.kind === 'slot' ? shortenError(task) : task.error, look)
 }
 

@@ -74,6 +74,30 @@ describe('the line of a crash', () => {
       assert.match(problems(send(open(loopsOf(['api'])), `${time} ${FATAL}`)), /crashing: FATAL/)
   })
 
+  test('has only the message of a structured line', () => {
+    for (const line of [
+      '{"time":"2026-11-21T12:00:01Z","level":"error","msg":"can not start","error":"no region"}',
+      'time="2026-11-21T12:00:01Z" level=fatal msg="can not start" err="no region"',
+    ])
+      assert.match(problems(send(open(loopsOf(['api'])), line)), /crashing: can not start: no region$/m)
+  })
+
+  test('keeps a signal, and takes no count of 0 errors for an error', () => {
+    const endWith = exitCode => open(loopsOf(['api'], 3, { error: `task: non-zero exit (${exitCode})`, exitCode }))
+    assert.deepEqual(
+      [139, 143, 134, 128, 255].map(code => requested(endWith(code)).length),
+      [0, 0, 1, 1, 1],
+    )
+    assert.match(problems(send(endWith(1), FATAL, 'check: 0 errors')), /crashing: FATAL/)
+  })
+
+  test('says in a single row that Swarm does not restart the task', () => {
+    const reading = loopsOf(['shop_a', 'shop_b', 'shop_c', 'shop_d'])
+    const app = open({ ...reading, tasks: reading.tasks.filter(({ Status }) => Status.State === 'failed') })
+    for (let count = 0; count < 4; count++) send(app, FATAL.repeat(3))
+    assert.equal(problems(app).match(/not restarted: FATAL/g).length, 4)
+  })
+
   test('stays while requests hang, are refused or find nothing, until a newer log arrives', () => {
     const app = send(open(loopsOf(['api'])), FATAL)
     for (let count = 4; count < 12; count++) {
@@ -94,10 +118,13 @@ describe('the line of a crash', () => {
 
   test('masks the values of variables, also those that only the failed task has', () => {
     const reading = loopsOf(['api'])
-    const ContainerSpec = { Image: 'api:1', Env: ['DSN=a-long-plain-value', 'DB_PASS=short', 'MODE=prod'] }
+    const ContainerSpec = {
+      Image: 'api:1',
+      Env: ['DSN=a-long-plain-value', 'DB_PASS=p@ss', 'MODE=prod', 'CERT=a\nthe-second-line-of-it'],
+    }
     const tasks = reading.tasks.map(task => ({ ...task, Spec: { ContainerSpec } }))
-    const app = send(open({ ...reading, tasks }), 'error a-long-plain-value short prod')
-    assert.match(problems(app), /crashing: error ••• ••• prod$/m)
+    const app = send(open({ ...reading, tasks }), 'error a-long-plain-value p@ss p%40ss the-second-line-of-it prod')
+    assert.match(problems(app), /crashing: error ••• ••• ••• ••• prod$/m)
   })
 
   test('reaches neither a cast, the clipboard nor the past', () => {
@@ -145,6 +172,16 @@ describe('a log is requested', () => {
     assert.deepEqual(requested(readFor(app, 29, loopsOf(['api'], 4))), ['api-3'])
     assert.deepEqual(requested(readFor(app, 1, loopsOf(['api'], 4))), ['api-3', 'api-4'])
     assert.equal(requested(readFor(send(app, FATAL), 70, loopsOf(['api'], 4))).length, 2)
+  })
+
+  test('for the problem that has waited longest, and for the why page beside one that hangs', () => {
+    const app = open(loopsOf([...'abc']))
+    for (let count = 4; count < 7; count++) refuse(readFor(app, 15, loopsOf([...'abc'], count)))
+    assert.deepEqual(
+      requested(app).map(([name]) => name),
+      [...'abca'],
+    )
+    assert.equal(requested(app.type(':why c').press('enter').pass(0)).at(-1), 'c-6')
   })
 
   test('only for the problems in sight', () => {

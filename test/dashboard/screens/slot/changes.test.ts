@@ -77,6 +77,19 @@ test('after an automatic rollback, the page has what the update tried, without a
   }
 })
 
+test('a scale after an automatic rollback does not present the way back as a deploy', context => {
+  const seen = change(start(context, { update: { FailureAction: 'rollback' } }), container({ Image: 'api:2' }), 24)
+  assert.match(changesOf(change(seen, scale)), /replicas 2 → 3\n: .* back to this version: image api 2 → 1$/)
+})
+
+test('after a repair, the key bar does not offer the way back, and the next deploy ends the old failure', context => {
+  const seen = change(change(start(context), container({ Image: 'api:2' })), container({ Image: 'api:3' }), 60)
+  seen.app.happen({ kind: 'resized', columns: 80, rows: 24 })
+  assert.doesNotMatch(seen.screen('w'), /u roll back/)
+  assert.match(seen.why(), /^: Exit code 1, /m)
+  assert.match(change(seen, container({ Image: 'api:4' }), 30).why(), /^state: .*\nlog: .*\nchanged: .*\nearlier: /)
+})
+
 test('while a version fails, the failures of a typo that was rolled back are left out', context => {
   const seen = change(change(start(context), container({ Image: 'api:typo' })), container({ Image: 'api:1' }), 30)
   assert.match(seen.why(), /^state: .*\n: Could not pull api:typo, \d+ times.*ago$/m)

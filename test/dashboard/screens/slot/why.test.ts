@@ -65,7 +65,7 @@ describe('a slot that runs', () => {
   })
 
   test('has the cause of its last failure, but lists no other from hours ago', () => {
-    const [problem, failure, state, cause] = explainSlot({ tasks: [{ node: 'w1', createdAgoMs: SECOND_MS }, crash(0)] })
+    const [problem, state, failure, cause] = explainSlot({ tasks: [{ node: 'w1', createdAgoMs: SECOND_MS }, crash(0)] })
     assert.deepEqual(
       [problem, failure, state],
       ['problem: ▲ Crashed', ': Exit code 137, once on w1, 5 s ago', ': api.1 is running on w1'],
@@ -91,7 +91,7 @@ describe('a slot whose tasks keep exiting without an error', () => {
       ': Exit code 0, 3 times in 24 s on m1, w1',
       'fix: Fix the cause, then deploy again if needed',
       'next: New attempt: starting for 2 s',
-      'timing: Last 5 s ago, about every 12 s',
+      'timing: Last failed 5 s ago, about every 12 s',
     ])
   })
 
@@ -205,7 +205,7 @@ describe('a slot that fails', () => {
       'cause: It has no memory limit, so w1 ran out of memory, or a program killed it',
       "fix: On w1, check that it ran out of memory: docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
       'next: Swarm tries again in 3 s',
-      'timing: Last 5 s ago, about every 12 s',
+      'timing: Last failed 5 s ago, about every 12 s',
     ])
   })
 
@@ -282,7 +282,7 @@ test('a paused update names the task that has paused it, unless this slot has fa
 
 test('a slot that takes minutes to start shows the usual causes', () => {
   const explain = (stateAgoMs: number) => explainSlot({ tasks: [{ node: 'w1', state: 'preparing', stateAgoMs }] })
-  assert.deepEqual(explain(10 * SECOND_MS), ['state: Preparing 10 s on w1'])
+  assert.deepEqual(explain(10 * SECOND_MS), ['state: api.1 is not running. Preparing 10 s on w1'])
   assert.match(
     explain(2 * MINUTE_MS).join('\n'),
     /^problem: ✗ Preparing 2 min on w1\ncause: Usually a large image, a slow/,
