@@ -20,10 +20,10 @@ Wait+Screen@60s /mailer.\d failed/
 Up 2
 Sleep 1s
 Show
-Caption "A task fails: w shows the cause"
-Sleep 2s
+Caption "A task fails: Problems names the cause, and w has the fixes"
+Sleep 4s
 Type "w"
-Wait+Screen /can't be executed/
+Wait+Screen /Why: mailer/
 Sleep 7s
 
 Hide

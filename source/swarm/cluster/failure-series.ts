@@ -140,7 +140,8 @@ const VARIABLE_PARTS: readonly (readonly [pattern: RegExp, placeholder: string])
   [/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/gi, '<id>'],
   [/\bsha256:[0-9a-f]{8,}/gi, '<digest>'],
   [/\b(?:\d{1,3}\.){3}\d{1,3}(?::\d+)?\b/g, '<address>'],
-  [/\[[0-9a-f:.]*:[0-9a-f:.]*\](?::\d+)?/gi, '<address>'],
+  // For a port that is taken, the engine names either `0.0.0.0:8443` or `:::8443`.
+  [/\[[0-9a-f:.]*:[0-9a-f:.]*\](?::\d+)?|:::\d+/gi, '<address>'],
   [/(?<![\w.-])[\w-]+\.(?:\d+|[0-9a-z]{25})\.[0-9a-z]{25}\b/g, '<task>'],
   [/\b[0-9a-z]{25}\b/g, '<id>'],
   // The engine names endpoints and interfaces after IDs: `gateway_3f9c2b7a1d4e`, `veth1a2b3c4`.

@@ -88,6 +88,7 @@ const ERRORS: readonly (readonly [one: string, other: string, areEqual: boolean]
   ['host (veth1a2b3c4) failed', 'host (veth5d6e7f8) failed', true],
   ['dial tcp 10.0.0.1:5432: refused', 'dial tcp 10.0.0.22:5432: refused', true],
   ['dial tcp [fd00::1]:5432: refused', 'dial tcp [fd00::2]:5432: refused', true],
+  ['Bind for 0.0.0.0:8443 failed', 'Bind for :::8443 failed', true],
   ['port 30001 is in use', 'port 30002 is in use', true],
   ['timed out after 1.5s', 'timed out after 20ms', true],
   ['at 2026-11-21T12:00:00.123Z it broke', 'at 2026-11-21T12:00:01Z it broke', true],

@@ -133,7 +133,7 @@ function formatSimilarSlots(context: SlotContext): string {
     return isDown && last !== undefined && createFailureKey(last) === failures?.key
   }
   const names = service.slots.flatMap(other => (other.key !== slot.key && isSimilar(other) ? other.name : []))
-  return names.length === 0 ? '' : `Same problem in ${listNames(names, MAX_NAMED_SLOTS)}`
+  return names.length === 0 ? '' : `Also in ${listNames(names, MAX_NAMED_SLOTS)}`
 }
 
 const MAX_NAMED_SLOTS = 6
