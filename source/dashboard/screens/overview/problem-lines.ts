@@ -91,7 +91,10 @@ function drawBeside(state: State, start: Row, words: string, { width, height }: 
   ])
 }
 
-/** The reason of a failure gets rows of its own if it does not fit. In a single row, the words before it become fewer. */
+/**
+ * The reason of a failure begins in the second row if it then needs no line break, or would be cut otherwise. In a single row, the
+ * words before it become fewer.
+ */
 function drawFailure(state: State, start: Row, { lead, shortLead, reason }: FailureText, area: Area): readonly Row[] {
   const { measure } = typesetterOf(state)
   const { width, height } = area
@@ -99,8 +102,9 @@ function drawFailure(state: State, start: Row, { lead, shortLead, reason }: Fail
   const reasonWidth = measure(toRow(reason))
   const showsEnough = measure(lead) + Math.min(reasonWidth, MIN_REASON_WIDTH) <= room
   if (height === 1) return drawBeside(state, start, (showsEnough ? lead : shortLead) + reason, area)
-  if (measure(lead) + reasonWidth <= room || (lead === '' && showsEnough))
-    return drawBeside(state, start, lead + reason, area)
+  const flowing = drawBeside(state, start, lead + reason, { width, height: height + 1 })
+  const isWhole = flowing.length <= (reasonWidth <= room ? 1 : height)
+  if (isWhole || (lead === '' && showsEnough)) return drawBeside(state, start, lead + reason, area)
   const below = reasonWidth <= room ? span(' '.repeat(measure(start))) : INDENT
   return [
     ...drawBeside(state, start, lead, { width, height: 1 }),
