@@ -51,7 +51,10 @@ export function listServiceCauses(
 
 type Owner = { readonly state: State; readonly entry: ClusterService; readonly cluster: Cluster }
 
-/** Prints the explanation of a slot as one line: `keeps crashing: exit code 1`. A `verdict` replaces the state of a crash, and `detail` follows it. */
+/**
+ * Prints the explanation of a slot as one line: `keeps crashing: exit code 1`. A `verdict` replaces the state of a crash, and
+ * `detail` follows it.
+ */
 function formatExplanation(context: SlotContext, verdict: string, detail = ''): Omit<Cause, 'age'> {
   const explanation = explainSlot(context)
   const { task, state, obstacle, brief, error, exit } = explanation
@@ -64,13 +67,15 @@ function formatExplanation(context: SlotContext, verdict: string, detail = ''): 
   const words = verdict + detail || (isPlainCrash ? state : '')
   const [lead, shortLead] = [words && `${words}: `, verdict && `${verdict}: `]
   const reason = isPlainCrash ? exit : formatReason(explanation)
-  const crashed = isPlainCrash && !wasEndedBySignal(task) ? context : null
+  const crashed = isPlainCrash && !wasEndedFromOutside(task) ? context : null
   return { text: lead + reason, failure: { lead, shortLead, reason, crashed } }
 }
 
-/** The signal is then the reason, and an error in the log is an earlier one. Only SIGABRT follows a message. */
-const wasEndedBySignal = ({ exitCode }: Task): boolean =>
-  exitCode !== null && exitCode > 128 && exitCode <= EXIT_SIGTERM && exitCode !== EXIT_SIGABRT
+/** After a signal or the loss of its engine, an error in the log is an earlier one. Only SIGABRT follows a message. */
+function wasEndedFromOutside({ exitCode, lostWith }: Task): boolean {
+  const isSignal = exitCode !== null && exitCode > 128 && exitCode <= EXIT_SIGTERM
+  return lostWith !== null || (isSignal && exitCode !== EXIT_SIGABRT)
+}
 
 /** The cause of a crash says what has happened by itself, and so does an error. The cause of a failed start does not. */
 function formatReason({ state, brief, error, exit }: SlotExplanation): string {
