@@ -1,4 +1,3 @@
-import type { TaskState } from '../../swarm/rules/task-states.ts'
 import type { Charset } from './terminal.ts'
 
 /**
@@ -52,8 +51,6 @@ export type Glyphs = {
   readonly slot: Readonly<
     Record<'current' | 'old' | 'start' | 'moved' | 'starting' | 'stopped' | 'lost' | 'unknown', string>
   >
-  /** The states of a task. From New to Running, the blocks get taller. */
-  readonly states: Readonly<Record<TaskState, string>>
 }
 
 export type BoxStyle = Readonly<
@@ -93,36 +90,7 @@ const UNICODE_GLYPHS: Glyphs = {
   dotted: '·',
   meter: { full: '■', empty: '·' },
   slot: { current: '━', old: '─', start: '●', moved: '◆', starting: '┄', stopped: '■', lost: '░', unknown: '~' },
-  states: {
-    new: '·',
-    allocated: '▁',
-    pending: '▂',
-    assigned: '▃',
-    accepted: '▄',
-    preparing: '▅',
-    ready: '▆',
-    starting: '▇',
-    running: '█',
-    complete: '√',
-    shutdown: '■',
-    failed: '✗',
-    rejected: '!',
-    remove: '↓',
-    orphaned: '?',
-  },
 }
-
-/** For terminals without eighth blocks. */
-const NUMBERED_STATES = {
-  new: '0',
-  allocated: '1',
-  pending: '2',
-  assigned: '3',
-  accepted: '4',
-  preparing: '5',
-  ready: '6',
-  starting: '7',
-} as const
 
 /**
  * For the Linux console. Its built-in font has only code page 437, without thick lines, dots and thin bars.
@@ -146,7 +114,6 @@ const CONSOLE_GLYPHS: Glyphs = {
   step: '>',
   unknown: '-',
   slot: { ...UNICODE_GLYPHS.slot, current: '═', start: '•', moved: '»', starting: '+' },
-  states: { ...UNICODE_GLYPHS.states, ...NUMBERED_STATES, failed: 'x' },
 }
 
 const ASCII_GLYPHS: Glyphs = {
@@ -182,16 +149,6 @@ const ASCII_GLYPHS: Glyphs = {
   dotted: '.',
   meter: { full: '#', empty: '.' },
   slot: { current: '=', old: '-', start: '*', moved: '>', starting: '+', stopped: '|', lost: '?', unknown: '~' },
-  states: {
-    ...NUMBERED_STATES,
-    running: '#',
-    complete: 'o',
-    shutdown: '=',
-    failed: 'x',
-    rejected: '!',
-    remove: 'v',
-    orphaned: '?',
-  },
 }
 
 export const GLYPHS: Readonly<Record<Charset, Glyphs>> = {
