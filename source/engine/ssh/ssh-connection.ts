@@ -127,8 +127,12 @@ export class SshConnection extends Duplex {
     void this.#input.promise.then(input => input.write(chunk, () => done()))
   }
 
+  /** The input of an ssh that has exited never finishes, so waiting for that would keep this connection open. */
   override _final(done: () => void): void {
-    void this.#input.promise.then(input => input.end(() => done()))
+    void this.#input.promise.then(input => {
+      input.end()
+      done()
+    })
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
