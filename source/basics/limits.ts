@@ -62,6 +62,8 @@ export const LIMITS = {
     nodeRead: 45 * SECOND_MS,
     /** Measurements on the connected engine wait for the readings of the swarm. */
     sharedNodeRead: 5 * MINUTE_MS,
+    /** Two files of a machine. The numbers of its tasks wait for them. */
+    procRead: 10 * SECOND_MS,
     /** For all images of a prune together. After this time the question calls the remaining ones local. */
     imageOrigins: 10 * SECOND_MS,
     /** Deleting images, or stopping a container after its grace period. */

@@ -34,6 +34,8 @@ export type NodeLinks = {
     target: NodeTarget,
     work: (link: NodeLink, route: NodeRoute) => Promise<EngineResult<T>>,
   ) => Promise<NodeResult<T>>
+  /** Whether `use` may have to log in to the node. */
+  readonly needsLogin: (target: NodeTarget) => boolean
   /** Allows logins again after a refusal. */
   readonly allowLogins: () => void
   readonly close: () => void
@@ -142,9 +144,9 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
     findSshRoute,
     loginsOf,
     use: async (target, work) => {
-      const { id, engineVersion: version } = target.node
+      const { engineVersion: version } = target.node
       if (isTooOld(version)) return { ok: false, problem: { kind: 'too-old', version } }
-      const key = `${target.host} ${id}`
+      const key = keyOf(target)
       const acquired = await acquire(key, target)
       if (!acquired.ok) return acquired
       const open = acquired.value
@@ -158,6 +160,8 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
       else if (open.userCount === 0) open.idleTimer = clock.after(IDLE_MS, () => drop(key, open))
       return result
     },
+    needsLogin: target =>
+      !target.node.isSelf && !target.isSimulated && (links.get(keyOf(target))?.link.needsLogin() ?? true),
     allowLogins: () => {
       for (const logins of loginsByUser.values()) logins.allow()
     },
@@ -171,6 +175,8 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
     },
   }
 }
+
+const keyOf = ({ host, node }: NodeTarget): string => `${host} ${node.id}`
 
 /** Builds from source have versions such as `dev` and `0.0.0`. */
 const isTooOld = (version: string): boolean =>

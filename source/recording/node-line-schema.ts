@@ -4,8 +4,11 @@ import { timeSchema } from './line-schema.ts'
 
 const amount = z.number().min(0).max(Number.MAX_SAFE_INTEGER)
 
+const resources = z.object({ nanoCpus: amount, memoryBytes: amount })
+
 const usage = z.object({
-  capacity: z.object({ nanoCpus: amount, memoryBytes: amount }),
+  capacity: resources,
+  machine: resources.exactOptional(),
   tasks: z.record(z.string(), z.object({ nanoCpus: amount.nullable(), memoryBytes: amount.nullable() })),
 })
 

@@ -42,7 +42,7 @@ test('the names, absences and usage of 1,000 removed nodes are kept', () => {
   const history = range(15).reduce((all, at) => addNodeAbsences(all, nodesAt(at), at), NO_TASK_HISTORY)
   const usageAt = (at: number) => {
     const table = { ids: nodesAt(at).map(({ id }) => id), nanoCpus: range(100), memoryBytes: range(100) }
-    return { takenAt: at, nodes: table, services: table }
+    return { takenAt: at, nodes: table, lowerBoundIds: table.ids, services: table }
   }
   const usage = range(15).reduce((all, at) => mergeUsage(all, usageAt(at)).usage, undefined)
   assert.deepEqual([history.nodeAbsences.size, history.nodeNames.size, usage.nodes.ids.length], [1100, 1100, 1100])

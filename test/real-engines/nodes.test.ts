@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict'
+import { execFile, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { connect, createServer } from 'node:net'
+import { tmpdir, totalmem } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, type TestContext, test } from 'node:test'
+import { promisify } from 'node:util'
 import { swarmtop } from '../helpers/built-program.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 import { waitFor } from '../helpers/process/wait-for.ts'
 import { confirmQuestion } from '../helpers/terminal/answer-question.ts'
@@ -100,6 +105,66 @@ describe('with rules', () => {
     await run(dashboard, 'node node4', 'ssh://root@node2 is not the engine of node4')
   })
 })
+
+describe('beside a busy loop and a large process outside Docker', () => {
+  test('the numbers of a node agree with top and free, over ssh and on a local socket', async t => {
+    const bytes = Math.min(totalmem() / 6, 4e9)
+    const load = spawn(process.execPath, [
+      '-e',
+      `const kept = Buffer.alloc(${Math.round(bytes)}, 1); console.log(); while (kept[0]);`,
+    ])
+    atEnd(t, () => load.kill('SIGKILL'))
+    await once(load.stdout, 'data')
+    for (const [host, nodes] of [
+      ['ssh://root@node1', ['node1', 'node2', 'node3']],
+      [`unix://${lab.socket('node1')}`, ['node1']],
+    ]) {
+      const dashboard = await open(t, host)
+      dashboard.press('2')
+      await waitFor('the numbers of top and free', async () => {
+        const truth = await measureMachine()
+        const shown = nodes.map(node => readPercentages(dashboard, node))
+        t.diagnostic(`${host}: top and free ${truth}, swarmtop ${shown.join(' ')}`)
+        return (
+          truth[1] > 10 &&
+          shown.every(both => both.length === 2 && both.every((one, at) => Math.abs(one - truth[at]) <= 10))
+        )
+      })
+      await dashboard.close()
+    }
+  })
+
+  test('over tcp://, they are a lower bound', async t => {
+    const server = createServer(client => {
+      const engine = connect(lab.socket('node1')).on('error', () => client.destroy())
+      client
+        .on('error', () => engine.destroy())
+        .pipe(engine)
+        .pipe(client)
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    atEnd(t, () => void server.close())
+    const dashboard = await open(t, `tcp://127.0.0.1:${server.address().port}`)
+    dashboard.press('2')
+    await shows(dashboard, /node1 .* ≥ \d+% .* ≥ \d+% /)
+  })
+})
+
+/** The percentages of CPU and memory in use. The machines of the lab share this one. */
+async function measureMachine() {
+  const run = async (...words) => (await promisify(execFile)('env', ['LC_ALL=C', ...words])).stdout
+  const [, idle] = [...(await run('top', '-bn2', '-d5')).matchAll(/([\d.]+) id,/g)].at(-1)
+  const [total, , , , , available] = /^Mem:(.*)/m
+    .exec(await run('free'))[1]
+    .trim()
+    .split(/ +/)
+  return [Math.round(100 - idle), Math.round(100 - (100 * available) / total)]
+}
+
+/** The columns of used CPU and memory, unless they are marked as a lower bound. */
+const readPercentages = (dashboard: Terminal, node: string) =>
+  new RegExp(`${node} .*% /.*?% [^≥\\n]*? (\\d+)% [^≥\\n]*? (\\d+)% `).exec(dashboard.screen())?.slice(1).map(Number) ??
+  []
 
 async function open(t: TestContext, host: string, nodes = {}): Promise<Terminal> {
   const folder = temporaryFolder(t)

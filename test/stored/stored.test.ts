@@ -15,6 +15,7 @@ import type { Timeline } from '../../source/dashboard/features/history/replay/ti
 import { loadMaintenance } from '../../source/dashboard/runtime/maintenance-files.ts'
 import { DEFAULT_PREFERENCES } from '../../source/dashboard/state/initial-state.ts'
 import { describeEntry } from '../../source/dashboard/state/journal-text.ts'
+import { screenOf } from '../../source/dashboard/state/screen.ts'
 import { parseTape } from '../../source/demo/tape/parse-tape.ts'
 import type { RecordedEntry, RecordedLine } from '../../source/recording/line.ts'
 import { readRecording } from '../../source/recording/read-recording.ts'
@@ -22,6 +23,7 @@ import { upgradeEntry } from '../../source/recording/upgrade-entry.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
 import { AppOnSwarm } from '../helpers/dashboard/app-on-swarm.ts'
+import { drawLastMoment } from '../helpers/dashboard/watched-frames.ts'
 import { readingOf } from '../helpers/planning-builders.ts'
 import { frameOf } from '../helpers/rendering/frame.tsx'
 import { driveSwarm } from '../helpers/simulated-swarm.ts'
@@ -527,6 +529,17 @@ test('recordings-v1/measurements.jsonl has its measurements, its shells and its 
   for (const event of [/shell in api\.1/, /command in api\.2/, /stack deploy .*shop/, /spare left/]) {
     assert.match(events, event)
   }
+})
+
+test('recordings-v1/measurements.jsonl has only the use of tasks, so that of a node is a lower bound', async () => {
+  const { timeline } = (await openReplay(stored('recordings-v1/measurements.jsonl'))).replay
+  for (const size of [[80, 24], [120, 36]]) {
+    for (const kind of ['overview', 'nodes', 'trends']) {
+      assert.match(drawLastMoment(timeline, { kind }, ...size), /w1 [^│┃]* ≥ \d+% [^│┃]*≥ \d+%/)
+    }
+  }
+  const page = drawLastMoment(timeline, screenOf({ kind: 'node', id: '8cfyqv2q1ozo4mdxc45tzn1h6' }), 200, 60)
+  assert.match(page, /memory used .* ≥ \d+% +≥ \d+ MiB of 4 GiB +only tasks/)
 })
 
 test('recordings-v1/edits.jsonl has its edit, its rotation and each step of its maintenance in a replay', async () => {

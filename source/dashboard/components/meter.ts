@@ -4,11 +4,13 @@ import { FAINT, gradientLook, type Look, levelLook, PLAIN, QUIET } from '../../t
 import type { Typesetter } from '../../text/typesetter.ts'
 
 /** `■■■■···· 31%`, in `width` cells. Without room for a bar, only the label. */
-export function meterRow(typesetter: Typesetter, { share, label, look }: Meter, width: number): Row {
+export function meterRow(typesetter: Typesetter, { share, label, look, isLowerBound }: Meter, width: number): Row {
   const labelLook = levelLook(share, PLAIN)
-  const cells = width - Math.max(LABEL_WIDTH, label.length)
-  if (cells < MIN_BAR_CELLS) return [span(label.padStart(width), labelLook)]
-  return [...drawShareBar(typesetter, share, look, cells), span(label.padStart(width - cells), labelLook)]
+  const labelWidth = typesetter.measure(label)
+  const alignRight = (cells: number): string => ' '.repeat(Math.max(0, cells - labelWidth)) + label
+  if (width - LABEL_WIDTH < MIN_BAR_CELLS) return [span(alignRight(width), labelLook)]
+  const cells = width - Math.max(LABEL_WIDTH + (isLowerBound ? typesetter.measure('≥') : 0), labelWidth)
+  return [...drawShareBar(typesetter, share, look, cells), span(alignRight(width - cells), labelLook)]
 }
 
 /** The bar of a share, which warns when it is nearly full. A quiet one, for reserved resources, has no gradient. */
@@ -36,8 +38,15 @@ export function drawMeterBar(
 /** `share`: 1 fills the bar. */
 export type MeterBar = { readonly share: number; readonly look: Look; readonly hasGradient?: boolean }
 
-/** `share`: 1 fills the bar. `look`: of a bar that is not nearly full. */
-export type Meter = { readonly share: number; readonly label: string; readonly look: Look }
+export type Meter = {
+  /** 1 fills the bar. */
+  readonly share: number
+  readonly label: string
+  /** Of a bar that is not nearly full. */
+  readonly look: Look
+  /** The bar leaves room for the `≥` of the label. */
+  readonly isLowerBound?: boolean
+}
 
 /** Fits ` 100%`. */
 const LABEL_WIDTH = 5

@@ -9,16 +9,18 @@ import { createNodeLinks } from '../../connections/node-links.ts'
 import { createSimulatedMachines } from '../../connections/simulated-machines.ts'
 import { createSshMachines } from '../../connections/ssh-machines.ts'
 import { explainMembershipProblem, requestLeave } from '../../engine/change-membership.ts'
-import { okResult } from '../../engine/engine.ts'
+import { type EngineResult, okResult } from '../../engine/engine.ts'
 import type { ConnectUnixSocket } from '../../engine/http/open-socket.ts'
+import type { NodeLink } from '../../engine/nodes/node-link.ts'
 import { readContainerEnds } from '../../engine/nodes/read-container-ends.ts'
 import { listUnusedImages, markPulledImages, readHealth } from '../../engine/nodes/read-health.ts'
 import { readInventory } from '../../engine/nodes/read-inventory.ts'
+import { createMachineReader, readSimulatedMachine } from '../../engine/nodes/read-machine.ts'
 import { performOperation } from '../../engine/perform-operation.ts'
 import { refusedOutcome } from '../../operations/changes/calls.ts'
 import type { NodeReport } from '../../recording/line.ts'
 import { explainNodeProblem, listDockerWords, type NodeResult } from '../../swarm/nodes/node-problem.ts'
-import { NOT_REPORTED } from '../../swarm/nodes/usage.ts'
+import { NOT_REPORTED, type NodeUsage, type Usage } from '../../swarm/nodes/usage.ts'
 import type { NodeEffect } from '../state/effect.ts'
 import type { NodeAnswer } from '../state/node-requests.ts'
 import { openShell } from './open-shell.ts'
@@ -53,20 +55,34 @@ export function createNodePerformer(
   const sshMachines = createSshMachines(links, engines, clock, closed.signal)
   const simulatedMachines = createSimulatedMachines(links, engines, clock, closed.signal, connect)
   const network = createNetworkPerformer({ engines, links, clock, connect }, warnAtExit)
+  const readMachine = createMachineReader(clock)
   let awaitedCall = new AbortController()
 
   const within = <T>(limitMs: number, call: (signal: AbortSignal) => Promise<T>): Promise<T> =>
     withTimeout(clock, limitMs, limit => call(AbortSignal.any([limit, closed.signal])))
 
-  /** A node without running tasks uses nothing, so it needs no connection. */
-  async function readUsage({ target, tasks, capacity }: EffectOf<'read-usage'>): Promise<NodeResult<NodeReport>> {
+  /** A node without running tasks is not worth a login or a warning. Its numbers are then a lower bound of zero. */
+  async function readUsage(effect: EffectOf<'read-usage'>): Promise<NodeResult<NodeReport>> {
+    const { target, tasks, capacity } = effect
     const { id: nodeId, isSelf } = target.node
-    if (tasks.length === 0) return { ok: true, value: { nodeId, usage: { capacity, tasks: {} } } }
+    const unmeasured = { ok: true, value: { nodeId, usage: { capacity, tasks: {} } } } as const
+    if (tasks.length === 0 && links.needsLogin(target)) return unmeasured
     const limitMs = isSelf ? LIMITS.callsMs.sharedNodeRead : LIMITS.callsMs.nodeRead
-    const read = await links.use(target, link => within(limitMs, signal => link.readUsage(tasks, signal)))
+    const read = await links.use(target, link => within(limitMs, signal => measureNode(link, effect, signal)))
+    if (read.ok) return { ok: true, value: { nodeId, usage: read.value } }
+    return tasks.length === 0 ? unmeasured : read
+  }
+
+  async function measureNode(
+    link: NodeLink,
+    { target, tasks, capacity }: EffectOf<'read-usage'>,
+    signal: AbortSignal,
+  ): Promise<EngineResult<NodeUsage>> {
+    const read = tasks.length === 0 ? okResult(new Map<string, Usage>()) : await link.readUsage(tasks, signal)
     if (!read.ok) return read
     const byTask = tasks.map(({ taskId }) => [taskId, read.value.get(taskId) ?? NOT_REPORTED])
-    return { ok: true, value: { nodeId, usage: { capacity, tasks: Object.fromEntries(byTask) } } }
+    const machine = await (target.isSimulated ? readSimulatedMachine : readMachine)(link, capacity, signal)
+    return okResult({ capacity, tasks: Object.fromEntries(byTask), ...(machine !== null && { machine }) })
   }
 
   async function readNodeHealth({ target, neededImages }: EffectOf<'read-health'>): Promise<NodeResult<NodeReport>> {

@@ -162,6 +162,8 @@ export type TrendSample = {
 export type UsageSample = {
   readonly takenAt: number
   readonly nodes: UsageTable
+  /** The nodes whose numbers include only their tasks. */
+  readonly lowerBoundIds: readonly string[]
   readonly services: UsageTable
   /** The round without the nodes that are late, whose last numbers it repeats. Omitted if none is late. */
   readonly fresh?: UsageSample

@@ -1,5 +1,5 @@
 import { isSameList } from '../../basics/objects.ts'
-import { measureUsedShare, type NodeUsage, type Usage } from '../../swarm/nodes/usage.ts'
+import { isLowerBound, measureUsedShare, type NodeUsage, type Usage } from '../../swarm/nodes/usage.ts'
 import type { NodeReports, TrendSample, UsageSample, UsageTable } from './observations.ts'
 
 /** `undefined` if the reading does not list the task. */
@@ -24,9 +24,10 @@ export function sampleUsage(
   const hasSameNodes = previous !== undefined && isSameList(previous.nodes.ids, ids)
   if (hasSameNodes && !isDue(previous, reports, now)) return { usage: previous }
   const createRound = (own: typeof reports, nodeIds: readonly string[] = own.map(one => one.nodeId)): UsageSample => {
-    const listShares = (name: keyof Usage) => own.map(({ value }) => measureUsedShare([value], name) ?? Number.NaN)
+    const listShares = (name: keyof Usage) => own.map(({ value }) => measureUsedShare(value, name)?.share ?? Number.NaN)
     const nodes = { ids: nodeIds, nanoCpus: listShares('nanoCpus'), memoryBytes: listShares('memoryBytes') }
-    return { takenAt: now, nodes, services: keepLargest(sumByService(own, findServiceId)) }
+    const lowerBoundIds = own.filter(({ value }) => isLowerBound(value)).map(({ nodeId }) => nodeId)
+    return { takenAt: now, nodes, lowerBoundIds, services: keepLargest(sumByService(own, findServiceId)) }
   }
   const round = createRound(reports, hasSameNodes ? previous.nodes.ids : ids)
   const fresh = reports.filter(({ at }) => now - at < MAX_ROUND_MS)
@@ -57,7 +58,8 @@ export function mergeUsage(one: UsageSample | undefined, other: UsageSample | un
     return usage === undefined ? {} : { usage }
   }
   const [nodes, services] = [mergeTables(one.nodes, other.nodes), mergeTables(one.services, other.services)]
-  return { usage: { takenAt: other.takenAt, nodes, services: keepLargest(services) } }
+  const lowerBoundIds = nodes.ids.filter(id => one.lowerBoundIds.includes(id) || other.lowerBoundIds.includes(id))
+  return { usage: { takenAt: other.takenAt, nodes, lowerBoundIds, services: keepLargest(services) } }
 }
 
 function mergeTables(one: UsageTable, other: UsageTable): UsageTable {

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises'
 import { isIP } from 'node:net'
 import { hostname, networkInterfaces } from 'node:os'
 import type { Clock } from '../../basics/clock.ts'
@@ -16,8 +17,15 @@ import { VersionNegotiation } from '../http/version-negotiation.ts'
 import type { OpenEngine } from '../open-engine.ts'
 import type { LoginGuard } from '../ssh/login-guard.ts'
 import type { SharedLogin } from '../ssh/shared-login.ts'
+import { NO_OWN_LOGIN } from '../ssh/ssh-arguments.ts'
 import { NodeSession } from './node-session.ts'
-import { measureLocalDisk, measureRemoteDisk, readDriverSpace, type StorageInfo } from './read-disk.ts'
+import {
+  measureLocalDisk,
+  measureRemoteDisk,
+  readDriverSpace,
+  runsOnThisMachine,
+  type StorageInfo,
+} from './read-disk.ts'
 import { createStatsReader, type TaskContainer } from './read-stats.ts'
 
 /** A connection to the engine of one node. */
@@ -29,10 +37,14 @@ export type NodeLink = {
     tasks: readonly TaskContainer[],
     signal: AbortSignal,
   ) => Promise<EngineResult<ReadonlyMap<string, Usage>>>
+  /** The machine's `/proc/stat` and `/proc/meminfo`. Rejects or resolves with `''` if they cannot be read in this way. */
+  readonly readProc: (signal: AbortSignal) => Promise<string>
   /** Resolves with `null` if the free space cannot be read in this way. */
   readonly readDisk: (signal: AbortSignal) => Promise<DiskSpace | null>
   /** The IP addresses of the machine. Empty if they cannot be read in this way. */
   readonly readAddresses?: (signal: AbortSignal) => Promise<readonly string[]>
+  /** Whether the next call would log in to the node. */
+  readonly needsLogin: () => boolean
   readonly close: () => void
 }
 
@@ -60,10 +72,12 @@ export function openSshLink(
     client,
     identify: signal => read('info', signal, parseIdentity),
     readUsage: (_, signal) => read('stats', signal, parseUsageLines),
+    readProc: signal => session.run('proc', signal).then(String),
     readDisk: async signal => {
       const info = await readInfo(client, signal)
       return measureRemoteDisk(session, info.ok ? info.value : {}, signal)
     },
+    needsLogin: () => !session.isOpen,
     close: () => {
       agent.destroy()
       session.close()
@@ -89,10 +103,24 @@ export function createApiLink(
   clock: Clock,
   close: () => void,
 ): NodeLink {
+  // This session stays open, and is not worth a second login if the shared one has no room for it.
+  const procSession =
+    endpoint.kind === 'ssh' ? new NodeSession(endpoint, logins.guard, logins, ['-o', NO_OWN_LOGIN]) : null
+  let isHere: boolean | undefined
+
+  async function readLocalProc(signal: AbortSignal): Promise<string> {
+    if (endpoint.kind === 'unix' && isHere === undefined) {
+      const info = await readInfo(client, signal)
+      if (info.ok) isHere = runsOnThisMachine(endpoint, info.value)
+    }
+    return isHere ? (await readFile('/proc/stat', 'utf8')) + (await readFile('/proc/meminfo', 'utf8')) : ''
+  }
+
   return {
     client,
     identify: signal => identifyEngine(client, signal),
     readUsage: createStatsReader(client, clock, { isShared: endpoint.kind === 'ssh' }),
+    readProc: signal => procSession?.run('proc', signal).then(String) ?? readLocalProc(signal),
     readDisk: async signal => {
       const info = await readInfo(client, signal)
       if (!info.ok) return null
@@ -109,7 +137,11 @@ export function createApiLink(
         .split(/[\s/]+/)
         .filter(word => isIP(word) !== 0)
     },
-    close,
+    needsLogin: () => false,
+    close: () => {
+      procSession?.close()
+      close()
+    },
   }
 }
 
@@ -131,5 +163,5 @@ export async function identifyEngine(client: EngineClient, signal: AbortSignal):
   })
 }
 
-const readInfo = (client: EngineClient, signal: AbortSignal) =>
+export const readInfo = (client: EngineClient, signal: AbortSignal): Promise<EngineResult<StorageInfo>> =>
   requestTyped<StorageInfo>(client, { path: '/info', run: docker => docker.info(), shape: AN_OBJECT, signal })

@@ -16,7 +16,7 @@ export const CONTAINERD = { configFile: '/etc/containerd/config.toml', defaultRo
  * The only commands that a session can run. `stats` prints the task ID, which ends the name of a task's container.
  * `api` serves one HTTP request: the engine then closes the connection, which ends `dial-stdio`.
  */
-type SessionCommand = 'info' | 'stats' | 'disk' | 'containerd' | 'addresses' | 'api'
+type SessionCommand = 'info' | 'stats' | 'proc' | 'disk' | 'containerd' | 'addresses' | 'api'
 
 /** The script has no single quotes or backslashes, so that every login shell passes it on unchanged. */
 const SCRIPT = foldScript(`
@@ -36,6 +36,7 @@ const SCRIPT = foldScript(`
           false
         fi
         ;;
+      proc) grep -h -e "^cpu " -e ^MemTotal -e ^MemAvailable /proc/stat /proc/meminfo 2>/dev/null;;
       disk) df -Pk "$(docker "$@" info --format "{{.DockerRootDir}}")" 2>&1;;
       containerd)
         root=${CONTAINERD.defaultRoot}
@@ -67,14 +68,21 @@ export class NodeSession {
   readonly #endpoint: SshEndpoint
   readonly #logins: LoginGuard
   readonly #shared: SharedLogin | null
+  readonly #sshOptions: readonly string[]
   #ssh: Duplex | null = null
   #queue: Promise<unknown> = Promise.resolve()
 
   /** `shared`: the login at the manager, if the node is that manager or is reached through it. */
-  constructor(endpoint: SshEndpoint, logins: LoginGuard, shared: SharedLogin | null = null) {
+  constructor(
+    endpoint: SshEndpoint,
+    logins: LoginGuard,
+    shared: SharedLogin | null = null,
+    sshOptions: readonly string[] = [],
+  ) {
     this.#endpoint = endpoint
     this.#logins = logins
     this.#shared = shared
+    this.#sshOptions = sshOptions
   }
 
   /**
@@ -109,6 +117,11 @@ export class NodeSession {
     return connection
   }
 
+  /** Whether the next command needs no new connection. */
+  get isOpen(): boolean {
+    return this.#ssh?.destroyed === false
+  }
+
   close(): void {
     this.#ssh?.destroy()
   }
@@ -117,7 +130,7 @@ export class NodeSession {
     if (this.#ssh?.destroyed === false) return this.#ssh
     const endpoint = this.#endpoint
     const command = {
-      options: ['-T', ...NO_FORWARDING],
+      options: ['-T', ...NO_FORWARDING, ...this.#sshOptions],
       words: ['sh', '-c', SCRIPT, 'sh', ...listDockerOptions(endpoint)],
     }
     this.#ssh = this.#logins.connect(

@@ -29,17 +29,19 @@ function parseDf(output: Buffer): DiskSpace | null {
   return { freeBytes: Number(freeKib) * 1024, totalBytes: (Number(usedKib) + Number(freeKib)) * 1024 }
 }
 
-/** A socket may also lead to a virtual machine or through a tunnel. The same path is another disk there. */
+/** A socket may also lead to a virtual machine or through a tunnel. The same paths are other files there. */
+export const runsOnThisMachine = (endpoint: Endpoint, info: StorageInfo): boolean =>
+  endpoint.kind === 'unix' &&
+  (info.Name === hostname() || dirname(asText(info.DockerRootDir)) === dirname(endpoint.path))
+
 export async function measureLocalDisk(
   endpoint: Endpoint,
   info: StorageInfo,
   containerd = CONTAINERD,
 ): Promise<DiskSpace | null> {
-  const root = asText(info.DockerRootDir)
-  const isHere = endpoint.kind === 'unix' && (info.Name === hostname() || dirname(root) === dirname(endpoint.path))
-  if (!isHere) return null
+  if (!runsOnThisMachine(endpoint, info)) return null
   const store = hasSeparateImageStore(info) ? await measureFolder(await findContainerdRoot(containerd)) : null
-  return chooseFullerDisk(await measureFolder(root), store)
+  return chooseFullerDisk(await measureFolder(asText(info.DockerRootDir)), store)
 }
 
 /** Plugins have a `root` too, in the sections of the file. */
@@ -67,14 +69,18 @@ function hasSeparateImageStore(info: StorageInfo): boolean {
   )
 }
 
-/** Only the storage driver devicemapper and the simulator report their space. The units are powers of 1000. */
+/** Only the storage driver devicemapper and the simulator report their space. */
 export function readDriverSpace(info: StorageInfo): DiskSpace | null {
-  const [freeBytes, totalBytes] = ['Data Space Available', 'Data Space Total'].map(name => {
-    const [, amount, unit = ''] = /^(\d{1,7}(?:\.\d{1,9})?) ?([kMGT]?)B$/.exec(readDriverStatus(info, name)) ?? []
-    return amount === undefined ? null : Math.round(Number(amount) * 1000 ** ['', 'k', 'M', 'G', 'T'].indexOf(unit))
-  })
-  return freeBytes == null || totalBytes == null ? null : { freeBytes, totalBytes }
+  const freeBytes = readDriverBytes(info, 'Data Space Available')
+  const totalBytes = readDriverBytes(info, 'Data Space Total')
+  return freeBytes === null || totalBytes === null ? null : { freeBytes, totalBytes }
 }
 
-const readDriverStatus = ({ DriverStatus }: StorageInfo, name: string): string =>
+/** The units are powers of 1000. */
+export function readDriverBytes(info: StorageInfo, name: string): number | null {
+  const [, amount, unit = ''] = /^(\d{1,7}(?:\.\d{1,9})?) ?([kMGT]?)B$/.exec(readDriverStatus(info, name)) ?? []
+  return amount === undefined ? null : Math.round(Number(amount) * 1000 ** ['', 'k', 'M', 'G', 'T'].indexOf(unit))
+}
+
+export const readDriverStatus = ({ DriverStatus }: StorageInfo, name: string): string =>
   asText(asList(DriverStatus).find(pair => asList(pair)[0] === name)?.[1])

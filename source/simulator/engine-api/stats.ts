@@ -29,15 +29,8 @@ function renderStats(call: Call, container: Container): object {
   if (state !== 'running')
     return { ...empty, ...first, read: ZERO_TIME, pids_stats: {}, cpu_stats: NO_CPU_STATS, memory_stats: {} }
   const load = findLoad(machine, container)
-  const task = machine.tasks[container.taskId]
   const renderCpu = (at: number) => ({
-    cpu_usage: {
-      ...NO_CPU_STATS.cpu_usage,
-      total_usage:
-        START_CPU_NS +
-        measureCpuNs(load, at - (container.startedAt ?? at)) +
-        (task === undefined ? 0 : measureRequestCpuNs(world, task, at)),
-    },
+    cpu_usage: { ...NO_CPU_STATS.cpu_usage, total_usage: measureContainerCpuNs(call, container, load, at) },
     system_cpu_usage: Math.round(((at - (container.startedAt ?? at) + UPTIME_MS) * machine.nanoCpus) / SECOND_MS),
     online_cpus: machine.nanoCpus / 1e9,
     throttling_data: {},
@@ -59,6 +52,28 @@ function renderStats(call: Call, container: Container): object {
     networks: { eth0: { rx_bytes: 0, tx_bytes: 0 } },
   }
 }
+
+function measureContainerCpuNs({ world, machine }: Call, container: Container, load: Load, at: number): number {
+  const task = machine.tasks[container.taskId]
+  const requestNs = task === undefined ? 0 : measureRequestCpuNs(world, task, at)
+  return START_CPU_NS + measureCpuNs(load, at - (container.startedAt ?? at)) + requestNs
+}
+
+/** The use of all containers in the last second, and of the engine and the system beside them. */
+export function measureMachine(call: Call): { readonly nanoCpus: number; readonly memoryBytes: number } {
+  const { world, machine } = call
+  let [nanoCpus, memoryBytes] = [SYSTEM_NANO_CPUS, SYSTEM_BYTES]
+  for (const container of Object.values(machine.containers).filter(({ state }) => state === 'running')) {
+    const load = findLoad(machine, container)
+    const measureAt = (at: number): number => measureContainerCpuNs(call, container, load, at)
+    nanoCpus += measureAt(world.now) - measureAt(world.now - SECOND_MS)
+    memoryBytes += measureMemoryBytes(load, world.now)
+  }
+  return { nanoCpus: Math.min(nanoCpus, machine.nanoCpus), memoryBytes: Math.min(memoryBytes, machine.memoryBytes) }
+}
+
+const SYSTEM_NANO_CPUS = 0.04e9
+const SYSTEM_BYTES = 160 * 2 ** 20
 
 const NO_CPU_STATS = {
   cpu_usage: { total_usage: 0, usage_in_kernelmode: 0, usage_in_usermode: 0 },

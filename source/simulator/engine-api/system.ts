@@ -8,6 +8,7 @@ import { askLeader, checkManager, formatSwarmHeader, isManagerReady, type Leader
 import { renderContainerSummary } from './render-container.ts'
 import type { Call } from './request.ts'
 import { errorResult, jsonResult } from './result.ts'
+import { measureMachine } from './stats.ts'
 import { renderSwarmInfo } from './swarm-info.ts'
 import { listVolumeUsage } from './volumes.ts'
 
@@ -92,7 +93,7 @@ export function getInfo(call: Call): RouteResult {
     Images: Object.keys(machine.images).length,
     ...COMMON_INFO,
     ServerVersion: machine.engine.version,
-    DriverStatus: [...COMMON_INFO.DriverStatus, ...renderDiskSpace(call)],
+    DriverStatus: [...COMMON_INFO.DriverStatus, ...renderDiskSpace(call), ...renderMachineUse(call)],
     SystemTime: formatTime(world, world.now + (machine.clockOffsetMs ?? 0)),
     NEventsListener: Object.values(world.eventStreams).filter(stream => stream.machine === machine.name).length,
     Architecture: machine.architecture,
@@ -138,12 +139,23 @@ export function getDiskUsage(call: Call): RouteResult {
 function renderDiskSpace({ world, machine }: Call): readonly (readonly [string, string])[] {
   const { diskBytes = 100 * 2 ** 30, diskUsedBytes = diskBytes / 5 } = machine
   const freeBytes = Math.max(0, diskBytes - diskUsedBytes - measureAllImages(world, machine))
-  const format = (bytes: number) => `${Number((bytes / 1e9).toPrecision(4))}GB`
   return [
-    ['Data Space Total', format(diskBytes)],
-    ['Data Space Available', format(freeBytes)],
+    ['Data Space Total', formatGigabytes(diskBytes)],
+    ['Data Space Available', formatGigabytes(freeBytes)],
   ]
 }
+
+/** The Engine API has no fields for these either. A real machine has them in `/proc`, which Windows lacks. */
+function renderMachineUse(call: Call): readonly (readonly [string, string])[] {
+  if (call.machine.os !== 'linux') return []
+  const { nanoCpus, memoryBytes } = measureMachine(call)
+  return [
+    ['Machine CPUs Used', (nanoCpus / 1e9).toFixed(3)],
+    ['Machine Memory Used', formatGigabytes(memoryBytes)],
+  ]
+}
+
+const formatGigabytes = (bytes: number): string => `${Number((bytes / 1e9).toPrecision(4))}GB`
 
 /** Returns `null` if this node is not a manager. A manager that is being stopped cannot reach the leader. */
 function askLeaderOfManager(call: Call): LeaderAnswer | null {

@@ -1,4 +1,4 @@
-import { parseByteSize, sum } from '../../basics/amounts.ts'
+import { formatPercent, parseByteSize, sum } from '../../basics/amounts.ts'
 import { memoize } from '../../basics/memoize.ts'
 import type { Resources } from '../snapshot/node.ts'
 import { asList, asNumber, asObject } from '../snapshot/read-field.ts'
@@ -8,8 +8,19 @@ export type Usage = { readonly [Name in keyof Resources]: number | null }
 
 export const NOT_REPORTED: Usage = { nanoCpus: null, memoryBytes: null }
 
-/** One measurement of the running tasks of a node, by task ID. `capacity`: of the node. */
-export type NodeUsage = { readonly capacity: Resources; readonly tasks: Readonly<Record<string, Usage>> }
+/** One measurement of a node. */
+export type NodeUsage = {
+  readonly capacity: Resources
+  /** The use of all processes of the machine. Omitted if it could not be read. */
+  readonly machine?: Resources
+  /** The running tasks, by ID. */
+  readonly tasks: Readonly<Record<string, Usage>>
+}
+
+/** The use of the machine, or else that of its tasks, which is a lower bound. */
+export const findUsed = (usage: NodeUsage): Usage => usage.machine ?? sumUsage(usage)
+
+export const isLowerBound = (usage: NodeUsage): boolean => usage.machine === undefined
 
 /** The use of all tasks together. It is not reported if no task reports it. */
 export const sumUsage = memoize(({ tasks }: NodeUsage): Usage => {
@@ -21,11 +32,19 @@ export const sumUsage = memoize(({ tasks }: NodeUsage): Usage => {
   return { nanoCpus: sumOf('nanoCpus'), memoryBytes: sumOf('memoryBytes') }
 })
 
-/** The share of these nodes' capacity that their tasks use: 1 is all of it. Nodes that do not report are left out. */
-export function measureUsedShare(usages: readonly NodeUsage[], name: keyof Usage): number | null {
-  const reporting = usages.filter(usage => sumUsage(usage)[name] !== null && usage.capacity[name] > 0)
-  const capacity = sum(reporting.map(usage => usage.capacity[name]))
-  return capacity === 0 ? null : sum(reporting.map(usage => sumUsage(usage)[name] ?? 0)) / capacity
+/** A part of a node's capacity: 1 is all of it. */
+export type UsedShare = { readonly share: number; readonly isLowerBound: boolean }
+
+/** `null` if the use or the capacity is not reported. */
+export function measureUsedShare(usage: NodeUsage, name: keyof Usage): UsedShare | null {
+  const [used, capacity] = [findUsed(usage)[name], usage.capacity[name]]
+  return used === null || capacity === 0 ? null : { share: used / capacity, isLowerBound: isLowerBound(usage) }
+}
+
+/** `12%`, or `≥ 12%`. A full machine needs no mark. */
+export function formatUsedShare({ share, isLowerBound }: UsedShare): string {
+  const percent = Math.round(share * 100)
+  return isLowerBound && percent < 100 ? `≥ ${percent}%` : formatPercent(share)
 }
 
 /** The answer to `GET /containers/{id}/stats`. */

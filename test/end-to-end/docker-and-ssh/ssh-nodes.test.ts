@@ -3,9 +3,12 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { copyFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
+import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
 import { openEngines } from '../../../source/connections/engines.ts'
 import { deriveManagerEndpoint } from '../../../source/connections/manager-endpoint.ts'
 import { createNodeLinks } from '../../../source/connections/node-links.ts'
+import { createNodePerformer } from '../../../source/dashboard/runtime/perform-nodes.ts'
+import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
 import { requestText } from '../../../source/engine/http/request.ts'
 import { prepareSshExec } from '../../../source/engine/nodes/exec.ts'
 import { explainNodeProblem, listDockerWords } from '../../../source/swarm/nodes/node-problem.ts'
@@ -24,7 +27,10 @@ const TARGET = { host: 0, node: NODE, isSimulated: false }
 async function start(t: TestContext, { onManager = [], onNode = [], inHostBlock = [], forAll = [], rules = [] } = {}) {
   const fake = await startFakeEngine(t)
   const folder = temporaryFolder(t)
-  const manager = await startSshServer(t, onManager)
+  const manager = await startSshServer(
+    t,
+    onManager.map(line => line.replace('SOCKET', fake.endpoint.path)),
+  )
   const { PATH } = process.env
   const node = await startSshServer(t, [
     ...onNode,
@@ -36,6 +42,7 @@ async function start(t: TestContext, { onManager = [], onNode = [], inHostBlock 
   const docker = `#!/bin/sh
     case $3 in
       version) ;;
+      stats) ;;
       info) echo n1 2026-01-01T00:00:00Z;;
       system) exec '${dirname(node.keyFile)}/remote/docker' "$@";;
       *) shift 2; printf '<%s>' "$@";;
@@ -67,7 +74,20 @@ async function start(t: TestContext, { onManager = [], onNode = [], inHostBlock 
     const used = await links.use(target, link => link.identify(t.signal))
     return used.ok ? 'ok' : explainNodeProblem(target.node.name, used.problem).text
   }
-  return { fake, manager, node, endpoint, engines, openLinks, reach }
+  const access = { rules, environment: { DOCKER_CONFIG: '/nowhere' } }
+  const performer = createNodePerformer(engines, NO_TERMINAL, access, { clock: SYSTEM_CLOCK })
+  atEnd(t, performer.close)
+  /** Resolves with the source of the node's numbers. */
+  const measure = async ({ isSelf = false, tasks = [] }) => {
+    const { promise, resolve } = Promise.withResolvers()
+    const target = { ...TARGET, node: { ...NODE, isSelf } }
+    await performer.perform(
+      { kind: 'read-usage', target, tasks, capacity: { nanoCpus: 2e9, memoryBytes: 1e9 } },
+      resolve,
+    )
+    return (await promise).result.value.usage.machine?.memoryBytes > 0 ? 'machine' : 'tasks'
+  }
+  return { fake, manager, node, endpoint, engines, openLinks, reach, measure }
 }
 
 describe('through a manager', { skip: findSshServerObstacle() }, () => {
@@ -159,6 +179,30 @@ describe('through a manager', { skip: findSshServerObstacle() }, () => {
       const [ssh, ...rest] = (await prepareSshExec(endpoint, sharedLogin, { containerId: 'c1', words }, t.signal)).value
         .program
       assert.equal(execFileSync(ssh, rest).toString(), `<exec><-it><c1><${words.join('><')}>`)
+      assert.equal(manager.count().connections, 1)
+    })
+  }
+})
+
+describe('the CPU and memory of a machine', { skip: findSshServerObstacle() }, () => {
+  test('a node without tasks gets no login, but is measured through one that exists', async t => {
+    const { node, measure } = await start(t)
+    assert.deepEqual([await measure({}), node.count().logins], ['tasks', 0])
+    const tasks = [{ taskId: 't1', containerId: 'c1' }]
+    assert.deepEqual([await measure({ tasks }), await measure({}), node.count().logins], ['machine', 'machine', 1])
+  })
+
+  for (const [what, onManager, source] of [
+    ['an ordinary login', [], 'machine'],
+    ['a login without room for a second session', ['MaxSessions 1'], 'tasks'],
+    ['a login that may only run docker', ['ForceCommand docker --host unix://SOCKET system dial-stdio'], 'tasks'],
+  ]) {
+    test(`${what} gives the numbers of the ${source} of the manager, and stays the only one`, async t => {
+      const { manager, engines, measure } = await start(t, { onManager })
+      const read = () => requestText(engines.at(0).client, { method: 'GET', path: '/info', signal: t.signal })
+      assert((await read()).ok)
+      assert.deepEqual([await measure({ isSelf: true }), await measure({ isSelf: true })], [source, source])
+      assert((await read()).ok)
       assert.equal(manager.count().connections, 1)
     })
   }

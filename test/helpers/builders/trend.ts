@@ -3,6 +3,7 @@ import type { JournalEntry, TrendSample } from '../../../source/dashboard/state/
 import { sampleUsage } from '../../../source/dashboard/state/usage-sample.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { SwarmEvent } from '../../../source/swarm/cluster/cluster.ts'
+import { sumUsage } from '../../../source/swarm/nodes/usage.ts'
 import { apiManager, apiNode, apiService, apiTasks, NOW, nodeIdOf } from './api.ts'
 import { clusterOf } from './cluster.ts'
 
@@ -46,7 +47,8 @@ export function measure(reading: Partial<ApiReading>, nodeCount = 48) {
         const wave = Math.sin((at - NOW) / (2 * MINUTE_MS) + size)
         return [id, { nanoCpus: size * 1e8 * (1 + wave / 2), memoryBytes: size * 2 ** 27 * (1 + wave / 8) }]
       })
-      return [node.id, [{ at, value: { capacity: node.capacity, tasks: Object.fromEntries(used) } }]] as const
+      const value = { capacity: node.capacity, tasks: Object.fromEntries(used) }
+      return [node.id, [{ at, value: { ...value, machine: sumUsage(value) } }]] as const
     })
     return {
       ...sample,
@@ -67,7 +69,7 @@ export const trendsWithCpu = (shares: readonly number[]): readonly TrendSample[]
   shares.flatMap((share, index) => {
     const takenAt = NOW - (shares.length - index) * 30 * SECOND_MS
     const nodes = { ids: [nodeIdOf('m1')], nanoCpus: [share], memoryBytes: [0.1] }
-    const usage = { takenAt, nodes, services: { ids: [], nanoCpus: [], memoryBytes: [] } }
+    const usage = { takenAt, nodes, lowerBoundIds: [], services: { ids: [], nanoCpus: [], memoryBytes: [] } }
     return Array.from({ length: 30 }, (_, second) => trendSample({ at: takenAt + (second + 1) * SECOND_MS, usage }))
   })
 

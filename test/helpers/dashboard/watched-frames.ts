@@ -76,14 +76,7 @@ const countEvents = ({ swarm: { journal } }: State): number => journal.filter(en
  * the user's own operations, and one more row for the time bar.
  */
 export function compareWithReplay(frames: readonly WatchedFrame[], moments: Timeline): void {
-  const settings = {
-    source: { kind: 'recording', name: 'test' },
-    hosts: [],
-    bindings: KEY_ACTIONS,
-    intervalMs: 1000,
-    isReadOnly: true,
-  } as const
-  let state = beginReplay(createInitialState({ settings, now: 0, columns: 0, rows: 0 }))
+  let state = createReplayState(0, 0)
   for (const { at, screen, size, navigation, rows, ownRows } of frames) {
     const found = moments.seek({ kind: 'time', at })
     assert.ok(typeof found !== 'string', String(found))
@@ -93,6 +86,26 @@ export function compareWithReplay(frames: readonly WatchedFrame[], moments: Time
     const where = `${JSON.stringify(screen)} at ${new Date(at).toISOString()}`
     assert.deepEqual(replayed.slice(1, -2 - ownRows), rows.slice(1, -1 - ownRows).map(dropMeasureHint), where)
   }
+}
+
+/** The screen at the end of a recording. */
+export function drawLastMoment(moments: Timeline, screen: ScreenRef, columns: number, rows: number): string {
+  const sought = seek(createReplayState(columns, rows), { kind: 'last' }).state
+  const found = moments.seek({ kind: 'last' })
+  return rowsOf(onMomentFound(sought, sought.past?.lastRequestId ?? 0, found, moments.outline()).state, screen).join(
+    '\n',
+  )
+}
+
+function createReplayState(columns: number, rows: number): State {
+  const settings = {
+    source: { kind: 'recording', name: 'test' },
+    hosts: [],
+    bindings: KEY_ACTIONS,
+    intervalMs: 1000,
+    isReadOnly: true,
+  } as const
+  return beginReplay(createInitialState({ settings, now: 0, columns, rows }))
 }
 
 /** Nothing can be measured in the past. A card may cover the end of the hint. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   calculateUsage,
+  formatUsedShare,
   measureUsedShare,
   NOT_REPORTED,
   parseUsageLines,
@@ -59,8 +60,14 @@ test('a node without tasks uses zero, and one with only silent tasks is not repo
   ])
 })
 
-test('nodes that do not report do not lower the used share', () => {
-  assert.equal(measureUsedShare([busy, silent], 'nanoCpus'), 0.5)
-  assert.equal(measureUsedShare([busy, empty], 'nanoCpus'), 0.25)
-  assert.equal(measureUsedShare([silent], 'memoryBytes'), null)
+test('the use of a node is that of its machine, or else that of its tasks as a lower bound', () => {
+  const machine = { nanoCpus: 1.5e9, memoryBytes: 200 }
+  const format = usage => formatUsedShare(measureUsedShare(usage, 'nanoCpus'))
+  assert.deepEqual([busy, empty].map(format), ['≥ 50%', '≥ 0%'])
+  assert.deepEqual(
+    [busy, empty, silent].map(usage => format({ ...usage, machine })),
+    ['75%', '75%', '75%'],
+  )
+  assert.equal(format({ capacity, tasks: { a: { nanoCpus: 2e9, memoryBytes: 1 } } }), '100%')
+  assert.equal(measureUsedShare(silent, 'memoryBytes'), null)
 })

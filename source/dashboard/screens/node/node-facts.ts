@@ -12,7 +12,15 @@ import { findActivity, formatBusyTasks, isDraining } from '../../../swarm/cluste
 import { maskSetting } from '../../../swarm/masking/mask-text.ts'
 import type { NodeHealth } from '../../../swarm/nodes/health.ts'
 import { lacksAccess, type NodeProblem } from '../../../swarm/nodes/node-problem.ts'
-import { type NodeUsage, sumUsage, type Usage } from '../../../swarm/nodes/usage.ts'
+import {
+  findUsed,
+  formatUsedShare,
+  isLowerBound,
+  measureUsedShare,
+  type NodeUsage,
+  sumUsage,
+  type Usage,
+} from '../../../swarm/nodes/usage.ts'
 import { parseConstraints } from '../../../swarm/rules/constraints.ts'
 import { countResourcesOfKind } from '../../../swarm/rules/generic-resources.ts'
 import { decideActivity } from '../../../swarm/rules/task-activity.ts'
@@ -266,19 +274,19 @@ type ResourceDetail = 'amount' | 'share' | 'free'
 
 function resourceFacts(entry: ClusterNode, usage: NodeUsage | null, detail: ResourceDetail): readonly Fact[] {
   const { capacity, genericResources } = entry.node
-  const used = usage === null ? null : sumUsage(usage)
-  const drawShare = (share: number, look: Look, textLook: Look, hasGradient = false): readonly FactPart[] =>
-    detail === 'amount'
-      ? []
-      : [{ ...meter(share, look), hasGradient }, span(`${formatPercent(share).padStart(4)}  `, textLook)]
+  const hasOnlyTasks = usage !== null && isLowerBound(usage)
+  const percentWidth = (hasOnlyTasks ? '≥ 99%' : '100%').length
+  const drawShare = (bar: FactPart, percent: string, look: Look): readonly FactPart[] =>
+    detail === 'amount' ? [] : [bar, span(`${percent.padStart(percentWidth)}  `, look)]
 
   function reservedFact(label: string, reserved: number, total: number, format: (amount: number) => string): Fact {
     if (total === 0) return fact(label, span(`${format(reserved)}, total unknown`))
-    const isTight = reserved / total > 0.9
+    const share = reserved / total
+    const isTight = share > 0.9
     const rest = span(`  ${format(Math.abs(total - reserved))} ${reserved > total ? 'over' : 'free'}`, STRONG)
     return fact(
       label,
-      ...drawShare(reserved / total, isTight ? WARNING : QUIET, isTight ? WARNING : PLAIN),
+      ...drawShare(meter(share, isTight ? WARNING : QUIET), formatPercent(share), isTight ? WARNING : PLAIN),
       span(`${format(reserved)} of ${format(total)}`),
       ...(detail === 'free' ? [rest] : []),
     )
@@ -290,23 +298,25 @@ function resourceFacts(entry: ClusterNode, usage: NodeUsage | null, detail: Reso
     format: (amount: number) => string,
     look: Look,
   ): readonly Fact[] {
-    if (used === null) return []
-    const [amount, total] = [used[name], capacity[name]]
+    if (usage === null) return []
+    const [amount, used] = [findUsed(usage)[name], measureUsedShare(usage, name)]
     if (amount === null) return [fact(label, span('not reported', QUIET))]
-    if (total === 0) return [fact(label, span(format(amount)))]
-    const share = amount / total
+    const text = `${hasOnlyTasks ? '≥ ' : ''}${format(amount)}`
+    if (used === null) return [fact(label, span(text))]
+    const bar = { ...meter(used.share, levelLook(used.share, look)), hasGradient: true }
     return [
       fact(
         label,
-        ...drawShare(share, levelLook(share, look), PLAIN, true),
-        span(`${format(amount)} of ${format(total)}`),
+        ...drawShare(bar, formatUsedShare(used), PLAIN),
+        span(`${text} of ${format(capacity[name])}`),
+        span(detail === 'free' ? formatTaskShare(usage, name) : '', QUIET),
       ),
     ]
   }
 
   const generic = entry.tasks.flatMap(task => (holdsResources(task.state) ? task.genericReservations : []))
   return [
-    heading('Resources', span('  of tasks', QUIET)),
+    heading('Resources'),
     reservedFact('CPU reserved', entry.reserved.nanoCpus, capacity.nanoCpus, formatCores),
     ...usedFacts('CPU used', 'nanoCpus', formatCores, CPU_LOOK),
     reservedFact('memory reserved', entry.reserved.memoryBytes, capacity.memoryBytes, formatMemory),
@@ -320,6 +330,13 @@ function resourceFacts(entry: ClusterNode, usage: NodeUsage | null, detail: Reso
       ),
     ),
   ]
+}
+
+/** The part of the capacity that the tasks use. */
+function formatTaskShare(usage: NodeUsage, name: keyof Usage): string {
+  if (isLowerBound(usage)) return '  only tasks'
+  const used = sumUsage(usage)[name]
+  return used === null ? '' : `  tasks ${formatPercent(used / usage.capacity[name])}`
 }
 
 const detailsOf = (resource: Resource | null) =>

@@ -1,12 +1,11 @@
 import type { ReactNode } from 'react'
-import { formatPercent } from '../../../basics/amounts.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import { capitalise } from '../../../basics/text.ts'
 import { readLock } from '../../../operations/maintenance/lock.ts'
 import type { ApiSimulation } from '../../../swarm/api/simulation.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { formatAvailability, formatLabels, formatPlatform } from '../../../swarm/cluster/docker-format.ts'
-import type { Usage } from '../../../swarm/nodes/usage.ts'
+import { formatUsedShare, type Usage } from '../../../swarm/nodes/usage.ts'
 import { type Row, type Span, span } from '../../../text/row.ts'
 import {
   availabilityLook,
@@ -164,7 +163,7 @@ function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
     isRight: true,
     isShown: isOwnScreen,
     sortBy: (entry, state) =>
-      findUsedShare(state, entry, resource) ??
+      findUsedShare(state, entry, resource)?.share ??
       (isOwnScreen(state) ? -1 : entry.reserved[resource] / (entry.node.capacity[resource] || 1)),
     cell: (entry, { state }) => drawUsage(state, entry, resource),
   }
@@ -172,12 +171,12 @@ function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
 
 /** A wide terminal has room for a meter. */
 function drawUsage(state: State, entry: ClusterNode, resource: keyof Usage): Span | Row {
-  const share = findUsedShare(state, entry, resource)
+  const used = findUsedShare(state, entry, resource)
   const { columns } = state.ui.size
-  if (share === null || columns < MIN_COLUMNS_FOR_METERS) return drawUsedShare(state, entry, resource)
+  if (used === null || columns < MIN_COLUMNS_FOR_METERS) return drawUsedShare(used)
   const look = resource === 'nanoCpus' ? CPU_LOOK : MEMORY_LOOK
   const width = Math.min(MAX_METER_WIDTH, Math.floor(columns / 10))
-  return meterRow(typesetterOf(state), { share, label: formatPercent(share), look }, width)
+  return meterRow(typesetterOf(state), { ...used, label: formatUsedShare(used), look }, width)
 }
 
 const MIN_COLUMNS_FOR_METERS = 100

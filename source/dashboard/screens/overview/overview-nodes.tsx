@@ -5,7 +5,7 @@ import { capitalise } from '../../../basics/text.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { formatBusyTasks, isDraining } from '../../../swarm/cluster/find-activity.ts'
-import { measureUsedShare } from '../../../swarm/nodes/usage.ts'
+import { formatUsedShare, isLowerBound, measureUsedShare, type UsedShare } from '../../../swarm/nodes/usage.ts'
 import { decideActivity } from '../../../swarm/rules/task-activity.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { addMargins, type Row, type Span, span } from '../../../text/row.ts'
@@ -217,9 +217,11 @@ function shareSpareWidth(state: State, shown: readonly ClusterNode[], meters: Me
   )
   // The `mgr` after a status takes its room from the percentages.
   const isTight = !hasRole && barWidth === 0 && meters !== 'mixed'
+  const hasLowerBound = shown.flatMap(({ node }) => findShownUsage(state, node.id) ?? []).some(isLowerBound)
+  const labelWidth = typesetterOf(state).measure(hasLowerBound ? '≥ 99%' : '100%')
   return {
     hasRole,
-    meterWidth: isTight ? '100%'.length : MIN_CELL_WIDTH + barWidth + longerBar,
+    meterWidth: Math.max(labelWidth, isTight ? 0 : MIN_CELL_WIDTH + barWidth + longerBar),
     signsWidth: MIN_CELL_WIDTH + (allSigns > moreSigns && take(allSigns - moreSigns) ? allSigns : moreSigns),
   }
 }
@@ -276,16 +278,23 @@ function meterColumn(name: 'cpu' | 'mem', meters: MeterKind, width: number): Col
   const title = [`${name.toUpperCase()} ${kind}`, name.toUpperCase()].find(({ length }) => length <= width) ?? ''
   function cell({ node, reserved }: ClusterNode, { state }: CellContext): Row {
     const usage = findShownUsage(state, node.id)
-    const reservedShare =
-      node.capacity[resource] === 0 || lacksTasks(state) ? null : reserved[resource] / node.capacity[resource]
-    const share = usage === null ? reservedShare : measureUsedShare([usage], resource)
-    if (share === null || node.state === 'down') return [span('?'.padStart(width), QUIET)]
-    const percent = `${Math.round(share * 100)}%`
-    const label = usage === null && meters === 'mixed' ? `(${percent})` : percent
-    return meterRow(typesetterOf(state), { share, label, look: usage === null ? QUIET : look }, width)
+    const unknown = [span('?'.padStart(width), QUIET)]
+    if (usage !== null) {
+      const used = measureUsedShare(usage, resource)
+      return used === null ? unknown : meterRow(typesetterOf(state), { ...used, label: formatLabel(used), look }, width)
+    }
+    if (node.capacity[resource] === 0 || lacksTasks(state) || node.state === 'down') return unknown
+    const share = reserved[resource] / node.capacity[resource]
+    const percent = formatLabel({ share, isLowerBound: false })
+    const label = meters === 'mixed' ? `(${percent})` : percent
+    return meterRow(typesetterOf(state), { share, label, look: QUIET }, width)
   }
   return { name, title, rank: 3, isRight: width <= MIN_CELL_WIDTH, fixedWidth: width, cell }
 }
+
+/** `< 1%` would be the widest label of an idle node. */
+const formatLabel = (used: UsedShare): string =>
+  used.isLowerBound ? formatUsedShare(used) : `${Math.round(used.share * 100)}%`
 
 const METERS = {
   cpu: { resource: 'nanoCpus', look: CPU_LOOK },

@@ -1,15 +1,15 @@
-import { formatPercent } from '../../../basics/amounts.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import type { Usage } from '../../../swarm/nodes/usage.ts'
-import { type Row, type Span, span } from '../../../text/row.ts'
-import { DANGER, type Look, levelLook, PLAIN, QUIET } from '../../../text/theme/theme.ts'
+import { formatUsedShare, type Usage, type UsedShare } from '../../../swarm/nodes/usage.ts'
+import { type Row, span } from '../../../text/row.ts'
+import { DANGER, type Look, levelLook, QUIET } from '../../../text/theme/theme.ts'
 import { SHARE } from '../../components/chart/value-axis.ts'
 import { findNodeUsage } from '../../state/node-reports.ts'
-import type { UsageSample, UsageTable } from '../../state/observations.ts'
+import type { UsageSample } from '../../state/observations.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { readUsed } from '../../state/usage-sample.ts'
+import { drawUsedShare } from '../usage/node-usage.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
 import {
   findUsageRange,
@@ -25,11 +25,11 @@ import { listNodeIncidents } from './trend-marks.ts'
 import type { TimeRange } from './trend-points.ts'
 import { usagePoints } from './usage-points.ts'
 
-/** The share of each node that its tasks use. */
+/** The used share of each node. */
 export const NODE_TRENDS: TrendList = {
   title: 'Nodes',
   rows: state => (isUnmeasured(state) ? NO_NODES : listNodeRows(state.swarm.reading?.cluster.nodes ?? [])),
-  columns: listUsageSorts(findPresentShare),
+  columns: listUsageSorts((state, id, resource) => findPresentShare(state, id, resource)?.share ?? null),
   preselected: findFirstReporting,
   isUnsettled: state => findNodeUsage(state, findFirstReporting(state) ?? '') === null,
   opens: ({ id }) => screenOf({ kind: 'node', id }),
@@ -56,9 +56,9 @@ const listNodeRows = memoize((nodes: readonly ClusterNode[]): readonly TrendRow[
 /** The share of all measured nodes together. */
 export function createTotalSeries(state: State, range: TimeRange, { resource, title, look }: UsedResource): Series {
   return {
-    ...createShareSeries(state, range, look, ({ nodes }) => sumShares(state, nodes, resource)),
+    ...createShareSeries(state, range, look, usage => sumShares(state, usage, resource)),
     title,
-    present: drawShare(sumPresentShares(state, resource)),
+    present: drawUsedShare(sumPresentShares(state, resource)),
     detail: formatCoverage(state),
   }
 }
@@ -68,46 +68,53 @@ function createNodeSeries(state: State, id: string, range: TimeRange, used: Used
   const node = state.swarm.reading?.cluster.nodeById.get(id)?.node
   const share = findPresentShare(state, id, resource)
   return {
-    ...createShareSeries(state, range, look, ({ nodes }) => readUsed(nodes, id, resource)),
+    ...createShareSeries(state, range, look, usage => readShare(usage, id, resource)),
     title,
-    present: node?.state === 'down' ? span('down', DANGER) : drawShare(share),
+    present: node?.state === 'down' ? span('down', DANGER) : drawUsedShare(share),
     detail: share === null || !node?.capacity[resource] ? '' : `of ${formatRound(node.capacity[resource])}`,
   }
 }
 
-const createShareSeries = (
+function createShareSeries(
   { swarm: { trends } }: State,
   range: TimeRange,
   look: Look,
-  read: (usage: UsageSample) => number | null,
-): Omit<Series, 'title' | 'present'> => ({
-  quantity: SHARE,
-  shape: 'area',
-  createCurve: columns => colourValues(usagePoints(trends, range, columns, read), share => levelLook(share, look)),
-  widenScale: () => ({ base: 0, top: 1 }),
-  formatPeak: formatPercent,
-})
-
-const drawShare = (share: number | null): Span =>
-  share === null ? span('?', QUIET) : span(formatPercent(share), levelLook(share, PLAIN))
-
-function findPresentShare(state: State, id: string, resource: keyof Usage): number | null {
-  const usage = state.swarm.trends.at(-1)?.usage
-  return usage === undefined || !isReporting(state, id) ? null : readUsed(usage.nodes, id, resource)
+  read: (usage: UsageSample) => UsedShare | null,
+): Omit<Series, 'title' | 'present'> {
+  const listPoints = (columns: number) => usagePoints(trends, range, columns, usage => read(usage)?.share ?? null)
+  const hasLowerBound = (): boolean =>
+    trends.some(({ at, usage }) => at >= range.from && usage !== undefined && read(usage)?.isLowerBound)
+  return {
+    quantity: SHARE,
+    shape: 'area',
+    createCurve: columns => colourValues(listPoints(columns), share => levelLook(share, look)),
+    widenScale: () => ({ base: 0, top: 1 }),
+    formatPeak: share => formatUsedShare({ share, isLowerBound: hasLowerBound() }),
+  }
 }
 
-function sumPresentShares(state: State, resource: keyof Usage): number | null {
+function readShare({ nodes, lowerBoundIds }: UsageSample, id: string, resource: keyof Usage): UsedShare | null {
+  const share = readUsed(nodes, id, resource)
+  return share === null ? null : { share, isLowerBound: lowerBoundIds.includes(id) }
+}
+
+function findPresentShare(state: State, id: string, resource: keyof Usage): UsedShare | null {
   const usage = state.swarm.trends.at(-1)?.usage
-  return usage === undefined ? null : sumShares(state, usage.nodes, resource, id => isReporting(state, id))
+  return usage === undefined || !isReporting(state, id) ? null : readShare(usage, id, resource)
+}
+
+function sumPresentShares(state: State, resource: keyof Usage): UsedShare | null {
+  const usage = state.swarm.trends.at(-1)?.usage
+  return usage === undefined ? null : sumShares(state, usage, resource, id => isReporting(state, id))
 }
 
 /** Each node counts by its capacity. */
 function sumShares(
   { swarm: { reading } }: State,
-  nodes: UsageTable,
+  { nodes, lowerBoundIds }: UsageSample,
   resource: keyof Usage,
   isCounted: (id: string) => boolean = () => true,
-): number | null {
+): UsedShare | null {
   let [used, total] = [0, 0]
   for (const [index, id] of nodes.ids.entries()) {
     const share = nodes[resource][index] ?? Number.NaN
@@ -116,7 +123,7 @@ function sumShares(
     used += share * capacity
     total += capacity
   }
-  return total === 0 ? null : used / total
+  return total === 0 ? null : { share: used / total, isLowerBound: lowerBoundIds.some(isCounted) }
 }
 
 /** `CPU 54%, memory 41% of all`. */
@@ -125,9 +132,9 @@ function drawTotals(state: State): Row {
   if (usage === undefined || state.swarm.reading?.cluster.nodes.length === 1) return []
   return [
     span('CPU ', QUIET),
-    drawShare(sumPresentShares(state, 'nanoCpus')),
+    drawUsedShare(sumPresentShares(state, 'nanoCpus')),
     span(', memory ', QUIET),
-    drawShare(sumPresentShares(state, 'memoryBytes')),
+    drawUsedShare(sumPresentShares(state, 'memoryBytes')),
     span(` ${formatCoverage(state) || 'of all nodes'}`, QUIET),
   ]
 }

@@ -1,22 +1,26 @@
 import { formatPercent } from '../../../basics/amounts.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { measureUsedShare, type NodeUsage, type Usage } from '../../../swarm/nodes/usage.ts'
+import {
+  formatUsedShare,
+  measureUsedShare,
+  type NodeUsage,
+  type Usage,
+  type UsedShare,
+} from '../../../swarm/nodes/usage.ts'
 import { type Row, type Span, span } from '../../../text/row.ts'
 import { levelLook, PLAIN, QUIET } from '../../../text/theme/theme.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { findNodeUsage, isMeasuring } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 
-/** The share of the node that its tasks use: 1 is all of it. `null` if it is not reported. */
-export function findUsedShare(state: State, { node }: ClusterNode, name: keyof Usage): number | null {
+/** `null` if the use of the node is not reported. */
+export function findUsedShare(state: State, { node }: ClusterNode, name: keyof Usage): UsedShare | null {
   const usage = findNodeUsage(state, node.id)
-  return usage === null ? null : measureUsedShare([usage], name)
+  return usage === null ? null : measureUsedShare(usage, name)
 }
 
-export function drawUsedShare(state: State, entry: ClusterNode, name: keyof Usage): Span {
-  const share = findUsedShare(state, entry, name)
-  return share === null ? span('?', QUIET) : span(formatPercent(share), levelLook(share, PLAIN))
-}
+export const drawUsedShare = (used: UsedShare | null): Span =>
+  used === null ? span('?', QUIET) : span(formatUsedShare(used), levelLook(used.share, PLAIN))
 
 export const hasKnownReservations = (state: State, { node, reservedShare }: ClusterNode): boolean =>
   reservedShare !== null && node.state !== 'down' && !lacksTasks(state)
@@ -30,7 +34,7 @@ export function drawReservedAndUsed(state: State, entry: ClusterNode): Row {
   if (!isMeasured && !hasKnownReservations(state, entry)) return []
   const drawPart = (label: string, name: keyof Usage): Row => [
     span(`${label} reserved ${formatReservedShare(entry, name)}`),
-    ...(isMeasured ? [span(', used '), drawUsedShare(state, entry, name)] : []),
+    ...(isMeasured ? [span(', used '), drawUsedShare(findUsedShare(state, entry, name))] : []),
   ]
   return [...drawPart('CPU', 'nanoCpus'), span('   '), ...drawPart('memory', 'memoryBytes')]
 }

@@ -27,7 +27,7 @@ describe('disk, images and clock', () => {
     await program.enter(':node m1')
     await program.press('tab')
     assert.match(program.screen(), /disk +.* free of .* \(80%\)/)
-    assert.match(program.screen(), /CPU reserved 0%, used 0%/)
+    assert.match(program.screen(), /CPU used .* 1% +0\.04 of 4 +tasks 0%/)
   })
 
   test('are findings of the doctor', async t => {

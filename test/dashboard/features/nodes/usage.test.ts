@@ -26,10 +26,20 @@ test('a node shows its use beside its reservations', async t => {
   await program.press('2')
   assert.match(
     program.screen(),
-    row('node1', 'Ready', 'Active', 'Leader', '2', '63% / 78%', '\\S+', '\\d\\d%', '\\S+', '15%'),
+    row('node1', 'Ready', 'Active', 'Leader', '2', '63% / 78%', '\\S+', '\\d\\d%', '\\S+', '19%'),
   )
   assert.match(program.screen(), /CPU reserved +[\d.]+ of \d+ .*\n.*CPU used +[\d.]+ of \d+ /)
   assert.match(program.screen(), /memory reserved +[\d.]+ .iB of .*\n.*memory used +[\d.]+ .iB of /)
+})
+
+test('a simulated machine uses more than its tasks, and its page has both', async t => {
+  const program = await startDashboard(t, 'full-disk', { columns: 200, rows: 60 })
+  await program.enter(':node node1')
+  for (const label of ['CPU', 'memory']) {
+    const [, machine, tasks] = new RegExp(`${label} used .* (\\d+)% .* of .* tasks (\\d+)%`).exec(program.screen())
+    assert.ok(machine - tasks > 0 && machine - tasks < 10, `${machine} and ${tasks}`)
+  }
+  assert.doesNotMatch(program.screen(), /≥ \d+%/)
 })
 
 test('tasks are sorted by their use, and tasks without a number come last', async t => {
