@@ -3,6 +3,7 @@ import { type ReactNode, useMemo } from 'react'
 import { type Palette, STRONG } from '../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from './components/area.ts'
 import {
+  CardSubjectsContext,
   PaletteContext,
   StateContext,
   TypesetterContext,
@@ -19,6 +20,7 @@ import { explainHarmlessRecovery } from './features/recovery/explain-recovery.ts
 import { visibleRecoveryCard } from './features/recovery/recovery.ts'
 import { RecoveryCard } from './features/recovery/recovery-card.tsx'
 import { Banner } from './frame/banner.tsx'
+import { listCardSubjects } from './frame/card-subjects.ts'
 import { EventStrip } from './frame/event-strip.tsx'
 import { Header } from './frame/header.tsx'
 import { Help } from './frame/help.tsx'
@@ -108,7 +110,9 @@ function Body({ body }: { readonly body: Area }): ReactNode {
   if (!hasScreen) return card ?? <NoDataCard body={body} recoverySteps={explainHarmlessRecovery(state)} />
   return (
     <>
-      <Screen body={body} hasCard={card !== null} />
+      <CardSubjectsContext value={card === null ? null : listCardSubjects(state)}>
+        <Screen body={body} hasCard={card !== null} />
+      </CardSubjectsContext>
       {card}
     </>
   )

@@ -17,7 +17,7 @@ async function askToDrain(t: TestContext, scenario: string, size = NARROW) {
 }
 
 describe('the screen behind a card', () => {
-  test('is faint, except for the header, the quorum, the problems, the selected row and the events', async t => {
+  test('is faint, except for the header, the quorum, the problems, the row that it is about and the events', async t => {
     const dashboard = await askToDrain(t, 'quiet-day', WIDE)
     assert.deepEqual(readRoles(dashboard, /(┌)─ (Nodes) 5/), ['faint', 'faint'])
     assert.deepEqual(readRoles(dashboard, /(node2) +(Ready)/), ['faint', 'faint'])
@@ -28,6 +28,22 @@ describe('the screen behind a card', () => {
     await dashboard.press('esc')
     assert.deepEqual(readRoles(dashboard, /(node2) +(Ready)/), ['plain', 'good'])
   })
+
+  for (const [how, keys, command, lit] of [
+    ['a command for another node', '', ':drain node4', ['node4']],
+    ['a key for the marked nodes', 'left down space space d', '', ['node2', 'node3']],
+    ['the key for the selected service', 'f', '', ['checkout']],
+    ['the form of the selected service', 'e', '', ['checkout']],
+    ['the form for a new service', 'n', '', []],
+  ]) {
+    test(`has only the rows lit that the card is about, after ${how}`, async t => {
+      const dashboard = await startDashboard(t, 'quiet-day', { columns: 160, rows: 70 })
+      await (command === '' ? dashboard.press(keys) : dashboard.enter(command))
+      await dashboard.pass(1000)
+      const isLit = name => readRoles(dashboard, new RegExp(`│ [ ·›][ +](${name}) `))[0] === 'selected'
+      assert.deepEqual(['node1', 'node2', 'node3', 'node4', 'checkout', 'mailer'].filter(isLit), lit)
+    })
+  }
 
   for (const [key, title] of [
     ['f', 'Force update'],

@@ -20,6 +20,9 @@ export const useWidth = (): number => use(WidthContext)
 /** Whether a card lies over the screen and has the keys. */
 export const BehindCardContext = createContext(false)
 
+/** The IDs of the rows that this card is about. They are lit instead of the selected rows. `null`: the selection stays. */
+export const CardSubjectsContext = createContext<readonly string[] | null>(null)
+
 /** For screens, the parts of the frame and cards. The components of this folder receive their data as props. */
 export const StateContext = createContext<State | null>(null)
 

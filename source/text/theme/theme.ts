@@ -17,7 +17,7 @@ export type Palette = {
   readonly depth: Depth
   /** All text is quiet, whatever its look is. */
   readonly isFaded?: boolean
-  /** A card has the attention: everything but a selected row is faint. */
+  /** A card has the attention: everything but the rows that it is about is faint. */
   readonly isFaint?: boolean
 }
 

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import { createContext, type ReactNode, use } from 'react'
 import { type Row, span } from '../../../text/row.ts'
 import { KEY, PLAIN, QUIET, selectedLook } from '../../../text/theme/theme.ts'
-import { useGlyphs, usePalette, useWidth } from '../contexts.ts'
+import { CardSubjectsContext, useGlyphs, usePalette, useWidth } from '../contexts.ts'
 import { Line } from '../line.tsx'
 import { MARKER_COLUMNS, type Window } from './list-size.ts'
 
@@ -27,15 +27,18 @@ export type ListProps<T> = {
 export function List<T>(props: ListProps<T> & { readonly children: (row: T) => ReactNode }): ReactNode {
   const { rows, idOf, window, height, selectedId, marks = [], isFocused = false, emptyText = '', children } = props
   const { gaps = [] } = props
+  const subjects = use(CardSubjectsContext)
+  const findMarker = (id: string): Marker => ({
+    isSelected: subjects?.includes(id) ?? id === selectedId,
+    isMarked: marks.includes(id),
+    isFocused: isFocused && id === selectedId,
+  })
   return (
     <Box flexDirection="column" flexShrink={0} minHeight={height}>
       {rows.length === 0 && <ListRow>{[span(emptyText, QUIET)]}</ListRow>}
       {rows.slice(window?.first, window?.end).map((row, index) => (
         // A key by position lets a scrolled list reuse its lines.
-        <MarkerContext
-          key={index}
-          value={{ isSelected: idOf(row) === selectedId, isMarked: marks.includes(idOf(row)), isFocused }}
-        >
+        <MarkerContext key={index} value={findMarker(idOf(row))}>
           {gaps.includes(idOf(row)) && <Box height={1} />}
           {children(row)}
         </MarkerContext>
@@ -44,7 +47,9 @@ export function List<T>(props: ListProps<T> & { readonly children: (row: T) => R
   )
 }
 
-const MarkerContext = createContext({ isSelected: false, isMarked: false, isFocused: false })
+type Marker = { readonly isSelected: boolean; readonly isMarked: boolean; readonly isFocused: boolean }
+
+const MarkerContext = createContext<Marker>({ isSelected: false, isMarked: false, isFocused: false })
 
 /**
  * A row of a list, or a line beside the list with the same indent. Only the list in focus has a pointer, because the
