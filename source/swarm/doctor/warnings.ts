@@ -1,9 +1,10 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatCount } from '../../basics/text.ts'
 import { adviseUnlock, listMaybeLocked } from '../cluster/autolock.ts'
-import type { Cluster, ClusterNode, QuorumAdvice } from '../cluster/cluster.ts'
+import type { Cluster, ClusterNode, Quorum, QuorumAdvice } from '../cluster/cluster.ts'
 import { isDraining } from '../cluster/find-activity.ts'
 import { MAX_MANAGERS } from '../rules/quorum.ts'
+import type { Finding } from './finding.ts'
 
 /** A short tip in the `problems` of `status --json`. */
 type Warning = { readonly severity: 'advice'; readonly kinds: readonly WarningKind[]; readonly text: string }
@@ -32,6 +33,22 @@ export function listNodeWarnings(entry: ClusterNode, isStateNamed: boolean): rea
     ...(isDraining(entry) ? [toWarning('drained-with-tasks', `${name} is drained and still runs ${tasks}`)] : []),
   ]
 }
+
+/** Whether the tip is about the design of the swarm, which can stay for years. */
+export function isLastingTip(tip: Finding | { readonly kind: WarningKind }, { members, reachable }: Quorum): boolean {
+  if (tip.kind === 'no-tolerance') return reachable === members.length
+  if (tip.kind === 'no-spare-node') return tip.because === 'placement'
+  return LASTING_TIPS.has(tip.kind)
+}
+
+const LASTING_TIPS: ReadonlySet<Finding['kind'] | WarningKind> = new Set([
+  'single-manager',
+  'even-managers',
+  'too-many-managers',
+  'one-zone',
+  'unreserved-on-manager',
+  'single-replica',
+])
 
 const toWarning = (kind: WarningKind, text: string): Warning => ({ severity: 'advice', kinds: [kind], text })
 

@@ -7,6 +7,7 @@ import { findNotableNodes } from '../../../swarm/cluster/notable.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { formatSubjects } from '../../../swarm/doctor/subject.ts'
+import { isLastingTip } from '../../../swarm/doctor/warnings.ts'
 import { addMargins, joinRows, type Row, span, textOfRow } from '../../../text/row.ts'
 import { GOOD, KEY, QUIET, titleLook, WARNING } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS, NOTE_MARGIN, titleWidth } from '../../components/area.ts'
@@ -269,12 +270,16 @@ function drawChecksHint(state: State): Row {
 
 /**
  * Services that have recovered come first, then warnings about the quorum, which replace the doctor's tips about the
- * managers.
+ * managers. Lasting tips are only counted in the border.
  */
 function listTips(state: State, { width, height: count }: Area): readonly Row[] {
   const advice = quorumAdviceRows(state, listProblems(state).length === 0 ? 'Tip:' : '▲')
-  const takenAt = state.swarm.reading?.cluster.snapshot.takenAt ?? 0
-  const tips = findTips(state).filter(({ subjects: [{ kind }] }) => kind !== 'managers' || advice.length === 0)
+  const cluster = state.swarm.reading?.cluster
+  if (cluster === undefined) return []
+  const { takenAt } = cluster.snapshot
+  const tips = findTips(state)
+    .filter(tip => !isLastingTip(tip, cluster.quorum))
+    .filter(({ subjects: [{ kind }] }) => kind !== 'managers' || advice.length === 0)
   const recovered = tips.filter(({ kind }) => kind === 'recovered').slice(0, count)
   const others = tips.filter(({ kind }) => kind !== 'recovered').slice(0, count)
   return [

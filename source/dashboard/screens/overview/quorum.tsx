@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
 import type { Quorum } from '../../../swarm/cluster/cluster.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
-import { listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
+import { isLastingTip, listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
 import { joinRows, type Row, span } from '../../../text/row.ts'
 import { dropDomain } from '../../../text/short-names.ts'
 import { ALARM, DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
@@ -125,11 +125,14 @@ function drawMajority(state: State, { members, majority }: Quorum): Row {
 /** Advice helps to avoid the loss of the leader, so it is too late without one. */
 export function quorumAdviceRows(state: State, sign: string): readonly Row[] {
   const cluster = state.swarm.reading?.cluster
-  if (cluster === undefined || isLeaderless(state) || isSingle(cluster.quorum)) return []
+  if (cluster === undefined || isLeaderless(state)) return []
   const lost = diagnosisOf(state).filter(({ kind }) => kind === 'quorum-lost')
+  const warnings = listQuorumWarnings(cluster).filter(
+    ({ kinds }) => !kinds.some(kind => isLastingTip({ kind }, cluster.quorum)),
+  )
   return [
     ...lost.map(finding => [drawLevel(DANGER, explainFinding(finding, cluster.snapshot.takenAt).text)]),
-    ...listQuorumWarnings(cluster).map(({ text }) => [span(`${sign} ${text}`, WARNING)]),
+    ...warnings.map(({ text }) => [span(`${sign} ${text}`, WARNING)]),
   ]
 }
 

@@ -196,7 +196,7 @@ describe("the tip for an idle node has the user's key", () => {
     services: [apiService({ name: 'api', replicas: 6, reservations: reserved })],
     tasks: apiTasks('api', ['m1', 'm1', 'm2', 'm2', 'm3', 'm3']),
   }
-  test('and stands above the advice about a single manager', () => {
+  test('also with a single manager', () => {
     const nodes = [...managers.slice(0, 1), ...['m2', 'm3', 'w1'].map(name => apiNode({ name }))]
     assert.match(/Tip: .*/.exec(frameOf(appWith({ ...reading, nodes }).state))?.[0] ?? '', /w1 is idle/)
   })
