@@ -93,6 +93,7 @@ const happening = unionOf<SwarmEvent>({
   'manager-reachability-changed': { at: timeSchema, node: text, isReachable: z.boolean() },
   'node-joined': { at: timeSchema, node: text },
   'node-removed': { at: timeSchema, node: text },
+  'node-renamed': { at: timeSchema, node: text, from: text },
   'node-state-changed': { at: timeSchema, node: text, from: nodeState, to: nodeState, message: text },
   'node-availability-changed': { at: timeSchema, node: text, from: availability, to: availability },
   'node-role-changed': { at: timeSchema, node: text, to: role },

@@ -139,6 +139,8 @@ function formatNodeChange({ at, event }: SwarmChange, changes: readonly SwarmCha
       return `${codeSpan(event.node)} joined`
     case 'node-removed':
       return `${codeSpan(event.node)} was removed`
+    case 'node-renamed':
+      return `${codeSpan(event.from)} was renamed to ${codeSpan(event.node)}`
     case 'node-state-changed': {
       const reason = event.message === '' ? '' : `: ${codeSpan(event.message)}`
       const isSameNodeDown = (other: SwarmEvent) => isNodeDownEvent(other) && other.node === event.node

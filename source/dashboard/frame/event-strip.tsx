@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { memoize } from '../../basics/memoize.ts'
 import { isSameData } from '../../basics/objects.ts'
+import { HOUR_MS } from '../../basics/time-units.ts'
 import { targetKeyOf } from '../../operations/operation.ts'
 import { shortenTaskError } from '../../swarm/cluster/task-end.ts'
 import { joinRows, type Row, SEPARATOR, span } from '../../text/row.ts'
@@ -8,8 +9,10 @@ import { KEY, QUIET } from '../../text/theme/theme.ts'
 import { BORDER_ROWS } from '../components/area.ts'
 import { useDashboardState, useWidth } from '../components/contexts.ts'
 import { Line } from '../components/line.tsx'
+import type { EventRow } from '../screens/events/earlier-events.ts'
 import { entryRow, formatEventTime } from '../screens/events/entry-row.ts'
-import { measureEventsWidth } from '../screens/events/events.tsx'
+import { listEventRows } from '../screens/events/event-rows.ts'
+import { formatEvent, measureEventsWidth } from '../screens/events/events.tsx'
 import { LINE_LOOKS } from '../screens/maintenance/maintenance-line.ts'
 import { maintenanceReminder } from '../screens/maintenance/maintenance-text.ts'
 import { progressRow } from '../screens/operations/progress-row.ts'
@@ -18,6 +21,7 @@ import { listPlacedPanels } from '../screens/panels/layout.ts'
 import type { PlacedPanel } from '../screens/panels/panel.ts'
 import { placePanels } from '../screens/place-panels.ts'
 import { isErrorExplained } from '../screens/slot/shown-slot.ts'
+import { displayNow } from '../state/clock.ts'
 import { isRoutine } from '../state/journal.ts'
 import type { JournalEntry } from '../state/observations.ts'
 import type { State } from '../state/state.ts'
@@ -55,7 +59,7 @@ function eventsRow(state: State, width: number): Row {
   const before = [...reminderRows(state), ...entries.slice(0, results)]
   const [latest, ...others] = trackedOperations(state)
   if (latest === undefined) {
-    return takeFitting(orPlaceholder([...before, ...entries.slice(results)], state), SEPARATOR, width)
+    return takeFitting(orEarlierEvent([...before, ...entries.slice(results)], state), SEPARATOR, width)
   }
   const roomBeside = (hidden: number) => width - measure(countRow(hidden))
   const all = [...before, progressRow(state, latest, roomBeside(others.length))]
@@ -66,8 +70,13 @@ function eventsRow(state: State, width: number): Row {
   return measure(shown) <= room ? [...shown, ...countRow(hidden)] : shown
 }
 
-const orPlaceholder = (rows: readonly Row[], state: State): readonly Row[] =>
-  rows.length === 0 && state.swarm.reading !== null && findEventList(state) === null ? [[span(NO_EVENTS, QUIET)]] : rows
+/** Without new entries or a list of events, the strip has the newest event before the start, unless that is old. */
+function orEarlierEvent(rows: readonly Row[], state: State): readonly Row[] {
+  if (rows.length > 0 || state.swarm.reading === null || findEventList(state) !== null) return rows
+  const [newest] = listEventRows(state)
+  if (newest === undefined || displayNow(state) - newest.at >= HOUR_MS) return [[span(NO_EVENTS, QUIET)]]
+  return [[span(`${formatEventTime(newest, state)} ${formatEvent(shortenEarlierError(state, newest), state)}`, QUIET)]]
+}
 
 function reminderRows(state: State): readonly Row[] {
   const reminder = maintenanceReminder(state)
@@ -131,16 +140,24 @@ const isResultOf = (later: JournalEntry, entry: JournalEntry): boolean =>
   isSameData(later.operation, entry.operation)
 
 /** Keeps the part of a task's error that says most, and leaves out an error that the page explains. */
+const shortenError = (state: State, error: string): string =>
+  isErrorExplained(state, error) ? '' : shortenTaskError(error)
+
+function shortenEarlierError(state: State, row: EventRow): EventRow {
+  if (row.kind !== 'earlier' || !('task' in row) || row.task.error === '') return row
+  return { ...row, task: { ...row.task, error: shortenError(state, row.task.error), exitCode: null } }
+}
+
 function shortenErrors(state: State, entry: JournalEntry): JournalEntry {
   if (entry.kind !== 'happening') return entry
   const { happening } = entry
-  const shorten = (error: string): string => (isErrorExplained(state, error) ? '' : shortenTaskError(error))
   if (happening.kind === 'task-ended' && happening.error !== '') {
-    const error = shorten(happening.error)
+    const error = shortenError(state, happening.error)
     return error === happening.error ? entry : { ...entry, happening: { ...happening, error, exitCode: null } }
   }
   if (happening.kind !== 'update-changed' || happening.stop?.kind !== 'task') return entry
-  return { ...entry, happening: { ...happening, stop: { ...happening.stop, error: shorten(happening.stop.error) } } }
+  const stop = { ...happening.stop, error: shortenError(state, happening.stop.error) }
+  return { ...entry, happening: { ...happening, stop } }
 }
 
 /** Says "new", because the list of events can have earlier ones, taken from the tasks. */

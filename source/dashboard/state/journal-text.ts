@@ -239,6 +239,8 @@ function describeHappening(happening: SwarmEvent, where: string | null = null): 
       return info(`${happening.node} joined`)
     case 'node-removed':
       return info(`${happening.node} was removed`)
+    case 'node-renamed':
+      return warning(`${happening.from} is now named ${happening.node}`)
     case 'node-state-changed':
       return describeNodeState(happening)
     case 'node-availability-changed':

@@ -171,6 +171,7 @@ function mergeRoutineEvent(recent: readonly JournalEntry[], at: number, happenin
 /** Usually longer than the restart delay and the start of a container whose image is already on the node. */
 const MAX_GAP_MS = 30_000
 
+export type TaskEndEvent = Extract<SwarmEvent, { readonly kind: 'task-ended' }>
 type FailureEvent = Extract<SwarmEvent, { readonly kind: 'task-ended' | 'task-pending' }>
 
 const isFailure = (happening: SwarmEvent): happening is FailureEvent =>
@@ -217,7 +218,7 @@ export function toEventFacts(happening: FailureEvent): FailureFacts {
   return { ...end, at, service: serviceOfTaskName(task), error }
 }
 
-const countOnce = (happening: FailureEvent): RepeatedFailure => ({
+export const countOnce = (happening: FailureEvent): RepeatedFailure => ({
   times: 1,
   tasks: new Set([happening.task]),
   nodes: new Set('node' in happening && happening.node !== '' ? [happening.node] : []),
@@ -229,12 +230,14 @@ const addName = (known: ReadonlySet<string>, name: string, copies: CopyOnWrite):
 
 /** The entries after the last change of a service. Earlier failures belong to another version of it. */
 function entriesSinceLastChange(recent: readonly JournalEntry[], service: string): readonly JournalEntry[] {
-  return recent.slice(recent.findLastIndex(entry => isChangeOfService(entry, service)) + 1)
+  return recent.slice(recent.findLastIndex(entry => findChangedService(entry) === service) + 1)
 }
 
-function isChangeOfService(entry: JournalEntry, service: string): boolean {
-  if (entry.kind === 'operation') return entry.result.kind === 'asked' && isOperationOnService(entry, service)
-  return entry.kind === 'happening' && isServiceChange(entry.happening) && serviceOfEvent(entry.happening) === service
+/** The name of the service that the entry changes; `null` if it changes none. */
+export function findChangedService(entry: JournalEntry): string | null {
+  if (entry.kind === 'operation')
+    return entry.result.kind === 'asked' && 'serviceId' in entry.operation ? entry.operation.name : null
+  return entry.kind === 'happening' && isServiceChange(entry.happening) ? serviceOfEvent(entry.happening) : null
 }
 
 /**
@@ -245,9 +248,6 @@ function isServiceChange(happening: SwarmEvent): boolean {
   if (happening.kind === 'update-changed') return isUpdatingState(happening.to)
   return happening.kind === 'service-scaled' || happening.kind === 'service-image-changed'
 }
-
-const isOperationOnService = ({ operation }: JournalEntry & { readonly kind: 'operation' }, service: string): boolean =>
-  'serviceId' in operation && operation.name === service
 
 function serviceOfEvent(happening: SwarmEvent): string | null {
   if ('service' in happening) return happening.service

@@ -19,6 +19,8 @@ type Absence = {
   readonly until: number | null
   /** The node was drained when it left, as in a maintenance. */
   readonly wasDrained?: true
+  /** Swarm's reason, if the node was down in its first reading. The journal has no entry for that. */
+  readonly firstMessage?: string
 }
 
 type NodeStatus = Pick<Node, 'id' | 'state' | 'stateMessage' | 'manager' | 'availability' | 'updatedAt'>
@@ -39,7 +41,7 @@ export function updateNodeAbsences(
     if (absences.get(id) !== ofNode) absences = copies.mutableMap(absences).set(id, ofNode)
   }
   const { unsettled, removed } = compareWithNodes(nodes, known)
-  for (const node of unsettled) store(node.id, updateAbsences(known.get(node.id) ?? NO_ABSENCES, node, takenAt))
+  for (const node of unsettled) store(node.id, updateAbsences(known.get(node.id), node, takenAt))
   for (const id of removed) store(id, addAbsence(absences.get(id) ?? NO_ABSENCES, { kind: 'down', since: takenAt }))
   if (removed.length > MAX_REMOVED_NODES) {
     const left = copies.mutableMap(absences)
@@ -69,12 +71,19 @@ const NO_ABSENCES: readonly Absence[] = []
 const MAX_REMOVED_NODES = 1_000
 const MAX_ABSENCES_PER_NODE = 100
 
-function updateAbsences(known: readonly Absence[], node: NodeStatus, takenAt: number): readonly Absence[] {
+/** `before`: `undefined` in the first reading of the node. */
+function updateAbsences(before: readonly Absence[] | undefined, node: NodeStatus, takenAt: number): readonly Absence[] {
+  const known = before ?? NO_ABSENCES
   if (node.state !== 'ready') {
     const kind = node.state === 'down' ? 'down' : isAwaitingFirstReport(node, takenAt) ? 'doubted' : 'unreached'
     const hasMissedLeader = kind === 'down' && node.stateMessage.includes('"unknown" state') && node.updatedAt > 0
     const since = node.updatedAt - (hasMissedLeader ? FIRST_REPORT_MS : 0)
-    return addAbsence(known, { kind, since, ...(node.availability === 'drain' && { wasDrained: true }) })
+    return addAbsence(known, {
+      kind,
+      since,
+      ...(node.availability === 'drain' && { wasDrained: true }),
+      ...(before === undefined && kind === 'down' && { firstMessage: node.stateMessage }),
+    })
   }
   const last = known.at(-1)
   return last?.until === null ? known.with(-1, { ...last, until: Math.max(takenAt, node.updatedAt) }) : known

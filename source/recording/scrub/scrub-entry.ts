@@ -288,6 +288,8 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
       case 'node-availability-changed':
       case 'node-role-changed':
         return { ...happening, node: replaceNode(happening.node) }
+      case 'node-renamed':
+        return { ...happening, node: replaceNode(happening.node), from: replaceNode(happening.from) }
       case 'node-state-changed':
         return { ...happening, node: replaceNode(happening.node), message: replaceSentences(happening.message) }
       case 'service-created':

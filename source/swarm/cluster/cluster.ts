@@ -272,6 +272,8 @@ export type SwarmEvent = { readonly at: number } & (
   | { readonly kind: 'manager-reachability-changed'; readonly node: string; readonly isReachable: boolean }
   | { readonly kind: 'node-joined'; readonly node: string }
   | { readonly kind: 'node-removed'; readonly node: string }
+  /** The node reports another hostname. `from`: its name before. */
+  | { readonly kind: 'node-renamed'; readonly node: string; readonly from: string }
   | {
       readonly kind: 'node-state-changed'
       readonly node: string

@@ -74,20 +74,21 @@ const ORDER = {
   'manager-reachability-changed': 1,
   'node-joined': 2,
   'node-removed': 3,
-  'node-state-changed': 4,
-  'node-availability-changed': 5,
-  'node-role-changed': 6,
-  'service-created': 7,
-  'service-removed': 8,
-  'service-scaled': 9,
-  'service-image-changed': 10,
-  'update-changed': 11,
-  'task-ended': 12,
-  'task-pending': 13,
-  'tasks-stopped': 14,
-  'tasks-finished': 15,
-  'tasks-started': 16,
-  'data-left': 17,
+  'node-renamed': 4,
+  'node-state-changed': 5,
+  'node-availability-changed': 6,
+  'node-role-changed': 7,
+  'service-created': 8,
+  'service-removed': 9,
+  'service-scaled': 10,
+  'service-image-changed': 11,
+  'update-changed': 12,
+  'task-ended': 13,
+  'task-pending': 14,
+  'tasks-stopped': 15,
+  'tasks-finished': 16,
+  'tasks-started': 17,
+  'data-left': 18,
 } as const satisfies Record<SwarmEvent['kind'], number>
 
 function findNodeEvents(before: ComparableCluster, after: ComparableCluster): readonly SwarmEvent[] {
@@ -135,6 +136,8 @@ function compareNode(before: ClusterNode | undefined, after: ClusterNode, now: n
   const previous = before.node
   const at = node.updatedAt
   const events: SwarmEvent[] = []
+  const isRenamed = previous.hostname !== node.hostname && previous.hostname !== '' && node.hostname !== ''
+  if (isRenamed) events.push({ at, kind: 'node-renamed', node: name, from: before.name })
   const isFirstReport = hasNeverReported(previous) && node.state === 'ready'
   if (previous.state !== node.state && !isFirstReport && !isCausedByLeaderChange(previous, node)) {
     const change = { node: name, from: previous.state, to: node.state, message: node.stateMessage }

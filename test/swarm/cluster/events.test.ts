@@ -93,13 +93,17 @@ test('a node was drained, another promoted', () => {
   ])
 })
 
-test('a node joined, with its creation time, and was removed; a new hostname is not an event', () => {
+test('a node joined, with its creation time, and was removed', () => {
   const joined = withW1({ id: 'new', name: 'w2', createdAgoMs: 10 * SECOND_MS })
   assert.deepEqual(eventsBetween({}, joined), [
     { at: NOW - 10 * SECOND_MS, kind: 'node-joined', node: 'w2' },
     { at: NOW, kind: 'node-removed', node: 'w1' },
   ])
-  assert.deepEqual(eventsBetween({}, withW1({ id: 'node-w1', name: 'renamed' })), [])
+})
+
+test('a new hostname is an event', () => {
+  const [{ at: _, ...event }, ...others] = eventsBetween({}, withW1({ id: 'node-w1', name: 'renamed' }))
+  assert.deepEqual([event, others], [{ kind: 'node-renamed', node: 'renamed', from: 'w1' }, []])
 })
 
 test('a service was created, scaled, given another image and removed', () => {

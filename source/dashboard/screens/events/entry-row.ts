@@ -9,7 +9,7 @@ import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
-import type { EventRow } from './event-rows.ts'
+import type { EventRow } from './earlier-events.ts'
 
 /**
  * The cause of an event has no colour. If a command does not fit, the name of its operation replaces it: a part of a

@@ -5,7 +5,7 @@ import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { formatTaskName } from '../../../swarm/snapshot/task.ts'
 import { serviceOfTaskName } from '../../state/journal-text.ts'
 import { type ScreenRef, screenOf } from '../../state/screen.ts'
-import type { EventRow } from './event-rows.ts'
+import type { EventRow } from './earlier-events.ts'
 
 /**
  * The screen of the object that an event is about, found by its name. `null` if the object no longer exists or has no
@@ -13,6 +13,7 @@ import type { EventRow } from './event-rows.ts'
  */
 export function findEventScreen(entry: EventRow, cluster: Cluster): ScreenRef | null {
   if (entry.kind === 'earlier') {
+    if ('node' in entry) return screenOf({ kind: 'node', id: entry.node.node.id })
     return 'service' in entry
       ? screenOf({ kind: 'service', id: entry.service.id })
       : findSlotScreen(formatTaskName(entry.task, cluster), cluster)
@@ -70,8 +71,10 @@ function findNodeScreen(name: string, { nodes }: Cluster): ScreenRef | null {
 
 /** The object that an event is about, found by its name. `null` if it no longer exists. */
 export function findEventObject(entry: EventRow, cluster: Cluster): Ref<ObjectKind> | null {
-  if (entry.kind === 'earlier')
+  if (entry.kind === 'earlier') {
+    if ('node' in entry) return { kind: 'node', id: entry.node.node.id }
     return 'service' in entry ? { kind: 'service', id: entry.service.id } : { kind: 'task', id: entry.task.id }
+  }
   if (entry.kind === 'operation') {
     const { operation } = entry
     if ('nodeId' in operation) return { kind: 'node', id: operation.nodeId }

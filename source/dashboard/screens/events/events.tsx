@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { DAY_MS } from '../../../basics/time-units.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { PLAIN, QUIET } from '../../../text/theme/theme.ts'
 import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
@@ -7,16 +8,17 @@ import { Panel } from '../../components/panel.tsx'
 import { List, ListRow } from '../../components/table/list.tsx'
 import { listWidth, MARKER_COLUMNS, visibleWindow } from '../../components/table/list-size.ts'
 import { formatDayOfMonth } from '../../state/calendar.ts'
+import { displayNow } from '../../state/clock.ts'
 import { describeEntry } from '../../state/journal-text.ts'
-import type { JournalEntry } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
+import { type EarlierEvent, type EventRow, formatEarlierEvent } from './earlier-events.ts'
 import { entryRow, formatEventTime } from './entry-row.ts'
-import { type EarlierEvent, type EventRow, formatEarlierEvent, listEventRows } from './event-rows.ts'
+import { isEventsScreen, listEventRows } from './event-rows.ts'
 import { findEventObject, findEventScreen } from './event-target.ts'
 
 /** The events of the swarm and the user's operations, the newest first. */
@@ -28,10 +30,7 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
   rows: listEventRows,
   idOf: row => (row.kind === 'earlier' ? idOfEarlierEvent(row) : String(row.number)),
   fieldsOf: (row, state) => ({
-    name:
-      row.kind === 'earlier'
-        ? formatEarlierEvent(row, state)
-        : [describeEntry(row).text, ...listCountedNames(row)].join(' '),
+    name: [formatEvent(row, state), ...listCountedNames(row)].join(' '),
     time: formatDayAndTime(row, state),
   }),
   columns: [{ name: 'time', sortBy: ({ at }) => at }],
@@ -39,18 +38,23 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
   isUnsettled: () => true,
   opens: (entry, { swarm: { reading } }) => (reading === null ? null : findEventScreen(entry, reading.cluster)),
   inspects: (entry, { swarm: { reading } }) => (reading === null ? null : findEventObject(entry, reading.cluster)),
-  copies: (row, state) => (row.kind === 'earlier' ? formatEarlierEvent(row, state) : describeEntry(row).text),
+  copies: formatEvent,
   empty: 'No events yet',
   Component: Events,
 }
 
+export function formatEvent(row: EventRow, state: State): string {
+  return row.kind === 'earlier' ? formatEarlierEvent(row, state) : describeEntry(row).text
+}
+
 function idOfEarlierEvent(event: EarlierEvent): string {
+  if ('node' in event) return event.node.node.id
   return 'service' in event ? event.service.id : `${event.task.id} ${event.isFailure ? 'failed' : 'created'}`
 }
 
 /** The tasks and nodes that the text of an event may only count. A filter still finds them. */
-function listCountedNames(entry: JournalEntry): readonly string[] {
-  if (entry.repeated !== undefined) return [...entry.repeated.tasks, ...entry.repeated.nodes]
+function listCountedNames(entry: EventRow): readonly string[] {
+  if ('repeated' in entry && entry.repeated !== undefined) return [...entry.repeated.tasks, ...entry.repeated.nodes]
   return entry.kind === 'happening' && 'nodes' in entry.happening ? entry.happening.nodes : []
 }
 
@@ -78,12 +82,19 @@ export function measureEventsWidth(state: State, height: number): number {
 }
 
 function drawEvent(state: State, row: EventRow, width: number): Row {
-  const time = `${formatDayAndTime(row, state)}  `
+  const time = `${isEventsScreen(state) ? formatDayAndTime(row, state) : formatDayOrTime(row, state)}  `
   if (row.kind !== 'earlier') return entryRow(state, row, time, width)
-  const text = span(formatEarlierEvent(row, state), 'service' in row || row.isFailure ? PLAIN : QUIET)
+  const text = span(formatEarlierEvent(row, state), 'task' in row && !row.isFailure ? QUIET : PLAIN)
   return [span(time, QUIET), ...typesetterOf(state).fitDomain([text], width - time.length)]
 }
 
 /** `Nov 21 12:03:11`, as in journalctl. The list reaches back to the oldest task. */
 const formatDayAndTime = (row: EventRow, state: State): string =>
   `${formatDayOfMonth(row.at, state.ui.preferences.timeZone)} ${formatEventTime(row, state)}`
+
+/** `12:03:11` in the last 24 hours, and `Nov 21` before them, in the same width. */
+function formatDayOrTime(row: EventRow, state: State): string {
+  const time = formatEventTime(row, state)
+  if (displayNow(state) - row.at < DAY_MS) return time
+  return formatDayOfMonth(row.at, state.ui.preferences.timeZone).padEnd(time.length)
+}

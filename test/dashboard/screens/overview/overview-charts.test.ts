@@ -58,7 +58,7 @@ test('a chart beside the events gives way to an event that would be cut', () => 
     assert.match(readPanel(frameOf(state), 'Events').rows[0], new RegExp(`e{${length}}`))
     return listCharts(state).length
   }
-  assert.deepEqual([countCharts(82), countCharts(83)], [1, 0])
+  assert.deepEqual([countCharts(89), countCharts(90)], [1, 0])
 })
 
 test('a small terminal has the events instead of a chart', () => {

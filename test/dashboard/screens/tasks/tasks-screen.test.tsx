@@ -82,7 +82,7 @@ describe('a slot that failed three times and is not restarted', () => {
   })
 
   test('has a colour only for its latest failure', () => {
-    const frame = frameOf(open('enter'), { depth: 256 })
+    const frame = frameOf(open('enter'), { depth: 256 }).split('\n').slice(0, -2).join('\n')
     const stylesOf = pattern =>
       [...frame.matchAll(new RegExp(`\\[([\\d;]+)m[^[]*${pattern}`, 'g'))].map(([, style]) => style)
     const [quiet] = stylesOf('CURRENT STATE')
