@@ -21,12 +21,11 @@ export async function readHealth(
   const images = await listImages(link.client, signal)
   const containers = await listContainers(link.client, signal)
   const unused = images.ok && containers.ok ? findUnused(images.value, containers.value, neededImages) : null
-  const otherContainers = containers.ok ? nameOtherContainers(containers.value) : []
   return okResult({
     ...engine.value,
     disk,
     images: unused && summarizeImages(unused),
-    ...(otherContainers.length > 0 && { otherContainers }),
+    ...(containers.ok && { otherContainers: nameOtherContainers(containers.value) }),
     ...(addresses?.length && { addresses }),
   })
 }

@@ -70,6 +70,12 @@ export type MaintainedNode = {
   readonly work?: WorkProgress
   /** One for each service. Omitted if there are none. */
   readonly rejections?: readonly Rejection[]
+  /** The IDs of the services whose host ports only this node served at the start. Missing in files of older versions. */
+  readonly portServiceIds?: readonly string[]
+  /** The containers outside the swarm that ran before the drain. Untrusted. Omitted if none is known. */
+  readonly containers?: readonly string[]
+  /** When the node got its availability back. Omitted until then. */
+  readonly restoredAt?: number
 }
 
 /**

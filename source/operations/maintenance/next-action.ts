@@ -152,7 +152,7 @@ function advanceNode(
     case 'returning':
       return holdIfChangedByOthers(maintenance, node, entry) ?? waitUntilSteady(maintenance, node, entry, input)
     case 'activating':
-      return restoreNode(maintenance, node, entry, input.cluster)
+      return restoreNode(maintenance, node, entry, input)
     case 'spreading':
       return needsRebalance(input.cluster) ? keepWaiting('') : changeStep(maintenance, node, { step: 'over' })
     case 'testing':
@@ -190,6 +190,7 @@ function runChecks(
   // The later steps don't ask about these again.
   const passed = checks.flatMap(({ kind, verdict }) => (verdict === 'bad' && kind !== 'quorum' ? kind : []))
   const rejections = findEarlierRejections(node, input.cluster)
+  const containers = node.containers ?? input.health?.byNode.get(node.nodeId)?.otherContainers ?? []
   return changeStep(maintenance, node, {
     step: isGraceful ? 'moving' : 'draining',
     before,
@@ -197,6 +198,7 @@ function runChecks(
     accepted: [...new Set([...node.accepted, ...passed])],
     ...(isUndrained && { isUndrained }),
     ...(rejections.length > 0 && { rejections }),
+    ...(containers.length > 0 && { containers }),
     ...(maintenance.work && { work: { ...workProgressOf(node), missingBefore: listMissingTasks(input.cluster) } }),
   })
 }
@@ -411,7 +413,12 @@ function waitUntilSteady(
 }
 
 /** Restores the previous availability and removes the lock in one update. A node that was taken over is left alone. */
-function restoreNode(maintenance: Maintenance, node: MaintainedNode, entry: ClusterNode, cluster: Cluster): NextAction {
+function restoreNode(
+  maintenance: Maintenance,
+  node: MaintainedNode,
+  entry: ClusterNode,
+  { cluster, readAt }: MaintenanceInput,
+): NextAction {
   const hasForeignLock = findForeignLock(entry.node, maintenance) !== null
   const before = node.before ?? 'active'
   const target = { nodeId: node.nodeId, name: entry.name }
@@ -423,7 +430,7 @@ function restoreNode(maintenance: Maintenance, node: MaintainedNode, entry: Clus
     return startOperation({ kind: OPERATION_FOR_AVAILABILITY[before], ...target, labels })
   const outcome = hasForeignLock ? 'skipped' : node.outcome
   const step = chooseLastStep(maintenance, { ...node, outcome }, cluster)
-  return changeStep(maintenance, node, { step, outcome, steadySince: null })
+  return changeStep(maintenance, node, { step, outcome, steadySince: null, restoredAt: readAt })
 }
 
 /** The step after a node is restored. The drain of a skipped node has moved tasks too, so the next node waits for them. */

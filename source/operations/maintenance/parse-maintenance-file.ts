@@ -68,6 +68,9 @@ const NODE: Readonly<Record<keyof MaintainedNode, z.ZodType>> = {
     at: number,
     state: z.enum(REJECTION_STATES),
   }).optional(),
+  portServiceIds: z.array(string).optional(),
+  containers: z.array(string).optional(),
+  restoredAt: number.optional(),
 }
 
 const MAINTENANCE: Readonly<Record<keyof Maintenance, z.ZodType>> = {

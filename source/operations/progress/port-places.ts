@@ -18,7 +18,7 @@ export type PortPlace = {
 export function findPortPlaces(operation: Operation, before: Cluster, after: Cluster): readonly PortPlace[] {
   return after.services.flatMap(entry => {
     const { id, name } = entry.service
-    const ports = [...new Set(listSolePorts(entry, after).map(port => Number.parseInt(port, 10)))]
+    const ports = listPortNumbers(entry, after)
     const earlier = before.serviceById.get(id)
     if (ports.length === 0 || earlier === undefined || ('serviceId' in operation && operation.serviceId !== id))
       return []
@@ -30,6 +30,26 @@ export function findPortPlaces(operation: Operation, before: Cluster, after: Clu
     return isTied && !hasMoved ? [] : { service: name, ports, node: formatNodeName(task.nodeId, after), hasMoved }
   })
 }
+
+/** The IDs of the services whose host ports only this node serves. */
+export const listPortServiceIds = (nodeId: string, cluster: Cluster): readonly string[] =>
+  cluster.services
+    .filter(entry => listSolePorts(entry, cluster).length > 0 && findServingTask(entry)?.nodeId === nodeId)
+    .map(({ service }) => service.id)
+
+/** The new place of the host ports of a service. `null` if the old node serves them, or if no node does. */
+export function findMovedPorts(serviceId: string, oldNodeId: string, cluster: Cluster): PortPlace | null {
+  const entry = cluster.serviceById.get(serviceId)
+  const task = entry && findServingTask(entry)
+  if (entry === undefined || task === undefined || task.nodeId === oldNodeId) return null
+  const ports = listPortNumbers(entry, cluster)
+  const node = formatNodeName(task.nodeId, cluster)
+  return ports.length === 0 ? null : { service: entry.service.name, ports, node, hasMoved: true }
+}
+
+const listPortNumbers = (entry: ClusterService, cluster: Cluster): readonly number[] => [
+  ...new Set(listSolePorts(entry, cluster).map(port => Number.parseInt(port, 10))),
+]
 
 const findServingTask = ({ slots }: ClusterService): Task | undefined => slots.flatMap(slot => slot.runningTasks)[0]
 

@@ -10,7 +10,7 @@ export type NodeHealth = {
   readonly clock: ClockDifference | null
   /** Missing for the connected engine, which reports it with each reading. */
   readonly lacksMemoryCgroup?: true
-  /** The names of running containers that are no tasks. Recordings leave them out. */
+  /** The names of running containers that are no tasks. Missing if the engine has not listed them, and in recordings. */
   readonly otherContainers?: readonly string[]
   /** The machine's IP addresses, only for the connected manager. Recordings leave them out. */
   readonly addresses?: readonly string[]

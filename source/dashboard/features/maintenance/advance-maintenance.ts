@@ -24,13 +24,21 @@ import { addMaintenanceToJournal } from './maintenance-journal.ts'
 import { startIfAccepted } from './maintenance-keys.ts'
 import { setMaintenanceRun, takeRequestId } from './maintenance-run.ts'
 import { planNodeIfDue, planWorkIfDue } from './plan-maintenance.ts'
-import { readMachinesIfDue } from './read-machines.ts'
+import { expireEarlierHealth, readMachinesIfDue } from './read-machines.ts'
 import { setUnlockNeed } from './unlock-manager.ts'
 import { runOnMachine, trackWait } from './work-on-nodes.ts'
 
 /** Continues a running maintenance as far as possible. Each change is saved before the next step starts. */
 export function advanceMaintenance(state: State): Step {
-  const steps = [loadMaintenanceIfDue, startIfAccepted, planNodeIfDue, planWorkIfDue, continueRun, readMachinesIfDue]
+  const steps = [
+    loadMaintenanceIfDue,
+    startIfAccepted,
+    planNodeIfDue,
+    planWorkIfDue,
+    continueRun,
+    readMachinesIfDue,
+    expireEarlierHealth,
+  ]
   return applyInOrder(steps, state)
 }
 

@@ -12,6 +12,7 @@ import {
   type Maintenance,
   workProgressOf,
 } from '../../../operations/maintenance/maintenance.ts'
+import { listPortServiceIds } from '../../../operations/progress/port-places.ts'
 import { canSkipCheck, describeWait, isOperationWatched } from '../../screens/maintenance/maintenance-wait.ts'
 import { selectedId } from '../../screens/registry.ts'
 import type { Action } from '../../state/action.ts'
@@ -195,8 +196,13 @@ function pressProposed(state: State, run: MaintenanceRun, action: MaintenanceAct
 export function startIfAccepted(state: State): Step {
   const { run } = state.swarm.maintenance
   if (run?.phase !== 'proposed' || !run.isAccepted) return stay(state)
-  const swarmStartedAt = state.swarm.reading?.cluster.snapshot.takenAt ?? state.now
-  const started = start(clearNodeMarks(state), run, { ...run.maintenance, startedAt: state.now, swarmStartedAt })
+  const cluster = state.swarm.reading?.cluster
+  const swarmStartedAt = cluster?.snapshot.takenAt ?? state.now
+  const nodes = run.maintenance.nodes.map(node => ({
+    ...node,
+    portServiceIds: cluster === undefined ? [] : listPortServiceIds(node.nodeId, cluster),
+  }))
+  const started = start(clearNodeMarks(state), run, { ...run.maintenance, nodes, startedAt: state.now, swarmStartedAt })
   return retryMachines(addMaintenanceEvents(started, [{ what: 'begun', nodes: maintainedNodeNames(run.maintenance) }]))
 }
 

@@ -9,6 +9,8 @@ import {
 } from '../../../operations/maintenance/maintenance.ts'
 import type { NodeWork } from '../../../operations/maintenance/node-work.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { listNodesToRecheck } from '../../screens/maintenance/leftovers.ts'
+import { withSwarm } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { MachineRequest, WorkEvent } from '../../state/node-work.ts'
@@ -122,6 +124,17 @@ export function dropOutdatedStatus(state: State, { session }: MaintenanceRun, no
     managerIds.filter(id => isOld(id) || mayAnswerNow(id)),
   )
 }
+
+/** Makes the health of a restored node due, so that the result need not wait for the next interval. A refused login is not repeated. */
+export const expireEarlierHealth = (before: State): State =>
+  listNodesToRecheck(before).reduce((state, { nodeId, restoredAt = 0 }) => {
+    const { nodeRequests } = state.swarm
+    const { health, ...others } = nodeRequests.byNode.get(nodeId) ?? { pending: null }
+    const isEarlier = health !== undefined && health.answeredAt < restoredAt && restoredAt <= state.now
+    if (!isEarlier || health.dueAt === Number.POSITIVE_INFINITY) return state
+    const byNode = new Map(nodeRequests.byNode).set(nodeId, others)
+    return withSwarm(state, { nodeRequests: { ...nodeRequests, byNode } })
+  }, before)
 
 /** A busy manager stays busy for this time if its ssh fails, as during an upgrade of sshd. */
 const MAX_BUSY_SILENCE_MS = 2 * MINUTE_MS

@@ -45,7 +45,7 @@ export function formatMaintenanceStep(state: State, { node, lock }: MaintenanceR
       return 'rebalance?'
     case 'over':
       return (
-        formatNodeTrouble(node) ||
+        formatNodeTrouble(state, node) ||
         (stage === 'not-needed' ? 'not needed' : node.outcome === 'done' ? 'finished' : 'skipped')
       )
     default:

@@ -410,7 +410,7 @@ function resultLines(state: State, run: MaintenanceRun): readonly MaintenanceLin
   const { reading } = state.swarm
   const uneven = maintenance.work === undefined || reading === null ? [] : findUnevenServices(reading.cluster)
   return [
-    ...summariseResult(run),
+    ...summariseResult(state, run),
     ...listUnrestoredNodes(state, maintenance, maintenance.nodes),
     ...listRemainingTies(state, maintenance),
     weightedLine('plain', uneven.length === 0 ? '' : `Now unbalanced: ${formatNames(uneven)}`),

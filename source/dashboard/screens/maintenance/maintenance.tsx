@@ -35,6 +35,7 @@ import { nameColumn } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
+import { listNodesToRecheck } from './leftovers.ts'
 import { findMaintenanceChecks, findRestartNotes } from './maintenance-checks.ts'
 import { listNodesToCheck } from './maintenance-inputs.ts'
 import { toMaintenancePassage } from './maintenance-line.ts'
@@ -124,7 +125,9 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
   ],
   opens: ({ nodeId }) => screenOf({ kind: 'node', id: nodeId }),
   inspects: ({ nodeId }) => ({ kind: 'node', id: nodeId }),
-  nodeNeeds: ({ state }) => ({ health: listNodesToCheck(state) }),
+  nodeNeeds: ({ state }) => ({
+    health: [...listNodesToCheck(state), ...listNodesToRecheck(state).map(({ nodeId }) => nodeId)],
+  }),
   measure: ({ state, area }) => measureTable(state, area) + measureNow(state, area),
   empty: 'No maintenance running',
   Component: Maintenance,
@@ -184,7 +187,7 @@ const NOW_STEP_ROWS = 6
 function stepLook(state: State, { node }: MaintenanceRow): Look {
   if (node === null) return WARNING
   if (node.step === 'waiting') return QUIET
-  if (node.step === 'over' && formatNodeTrouble(node) !== '') return WARNING
+  if (node.step === 'over' && formatNodeTrouble(state, node) !== '') return WARNING
   if (node.step === 'over') return node.outcome === 'done' ? GOOD : QUIET
   return node.step === 'in-hand' || (node.step === 'confirming' && needsUser(state)) ? KEY : PLAIN
 }
@@ -261,7 +264,7 @@ function describeNow(state: State): readonly Passage[] {
 function describeProgress(state: State, row: MaintenanceRow): readonly Passage[] {
   const { run } = state.swarm.maintenance
   if (run?.phase !== 'going' || row.node === null) return []
-  const result = row.node.step === 'over' || row.node.step === 'confirming' ? listNodeResult(run, row.node) : []
+  const result = row.node.step === 'over' || row.node.step === 'confirming' ? listNodeResult(state, run, row.node) : []
   return result.length > 0 ? result.map(toMaintenancePassage) : describeSteps(state, row)
 }
 

@@ -14,14 +14,16 @@ import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { State } from '../../state/state.ts'
+import { listNodeLeftovers } from './leftovers.ts'
 import { type MaintenanceLine, weightedLine } from './maintenance-line.ts'
 
 /** The result of the whole maintenance, and then all that needs the user. */
-export function summariseResult(run: MaintenanceRun): readonly MaintenanceLine[] {
+export function summariseResult(state: State, run: MaintenanceRun): readonly MaintenanceLine[] {
   const { nodes } = run.maintenance
   const due = formatNames(nodes.filter(isRebootStillDue).map(({ name }) => name))
   const troubles = [
     ...groupNodes(nodes, 'danger', formatNewRejections),
+    ...nodes.flatMap(node => listNodeLeftovers(state, node)),
     ...groupNodes(nodes, 'warning', node => formatConditionError(run, node)),
     ...(due === '' ? [] : [weightedLine('warning', `A reboot is still due on ${due}`)]),
   ]
@@ -78,15 +80,18 @@ export const listSystemChanges = (nodes: readonly MaintainedNode[]): readonly Ma
   groupNodes(nodes, 'plain', formatSystemChange)
 
 /** The result of one node. */
-export const listNodeResult = (run: MaintenanceRun, node: MaintainedNode): readonly MaintenanceLine[] => [
+export const listNodeResult = (state: State, run: MaintenanceRun, node: MaintainedNode): readonly MaintenanceLine[] => [
+  ...listNodeLeftovers(state, node),
   ...groupNodes([node], 'warning', one => formatConditionError(run, one)),
   ...groupNodes([node], isRebootStillDue(node) ? 'warning' : 'plain', formatSystemChange),
 ]
 
 /** A word or two for a node that is over but needs the user; `''` for any other. */
-export function formatNodeTrouble(node: MaintainedNode): string {
+export function formatNodeTrouble(state: State, node: MaintainedNode): string {
   const exitCode = findUnusualExitCode(node)
   if (formatNewRejections(node) !== '') return 'rejects tasks'
+  const [leftover] = listNodeLeftovers(state, node)
+  if (leftover?.label) return leftover.label
   return exitCode !== null ? `--if: code ${exitCode}` : isRebootStillDue(node) ? 'reboot due' : ''
 }
 
