@@ -77,4 +77,4 @@ export function limitWait(
   return putOnHold(maintenance, 'check', reason, step === 'recovering' ? ['services'] : awaitsStarts ? ['starts'] : [])
 }
 
-const MAX_WAIT_MS = 10 * MINUTE_MS
+export const MAX_WAIT_MS = 10 * MINUTE_MS

@@ -329,6 +329,7 @@ const continueMaintenance = (nodeId: string): Proposal => ({
 const remediesForMaintainedNode = (nodeId: string, its: string, operator: string): readonly Proposal[] => [
   continueMaintenance(nodeId),
   returnRemedy(`Start ${its} machine if ${operator} has finished`, nodeId),
+  manualRemedy('look', `If ${its} machine is on, read the log of its engine there`, 'journalctl -u docker'),
 ]
 
 /** Commands with placeholders in capitals stay in the instruction, because they can't be run as they are. */

@@ -53,7 +53,11 @@ test('a node that is down for maintenance is neither removed nor demoted', () =>
   const tasks = apiTasks('web', ['w1'])
   const advice = reportAdvice(clusterOf({ nodes, services, tasks }))
   const own = advice.filter(({ kind }) => kind === 'node-down' || kind === 'manager-down')
-  const helpsFor = (name: string) => ['Continue its maintenance', `Start ${name}'s machine if ops@bastion has finished`]
+  const helpsFor = (name: string) => [
+    'Continue its maintenance',
+    `Start ${name}'s machine if ops@bastion has finished`,
+    `If ${name}'s machine is on, read the log of its engine there`,
+  ]
   assert.deepEqual(
     own.map(({ text, helps: texts }) => [text, texts]),
     [

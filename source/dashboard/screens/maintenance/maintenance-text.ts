@@ -35,7 +35,7 @@ import { findOpenChecks } from './maintenance-checks.ts'
 import { MAX_CHECKED_NODES, maintenanceInputOf } from './maintenance-inputs.ts'
 import { keyLine, type MaintenanceLine, riskLine, weightedLine } from './maintenance-line.ts'
 import { formatMaintenanceStep } from './maintenance-steps.ts'
-import { canSkipCheck, describeWait } from './maintenance-wait.ts'
+import { canSkipCheck, describeWait, listOverdueLines } from './maintenance-wait.ts'
 import { listRemainingTies, listUnrestoredNodes, summariseResult } from './result-text.ts'
 import {
   formatCommandActivity,
@@ -186,6 +186,7 @@ function goingLines(state: State, run: MaintenanceRun, node: MaintainedNode | nu
     case 'in-hand':
       return [
         ...turnLines(state, run, node),
+        ...listOverdueLines(state, run, node),
         ...unlockLines(state, node),
         keyLine(state, ['go-on', 'continue'], ['skip', 'skip'], ['give-up', 'abort']),
       ]
@@ -194,6 +195,7 @@ function goingLines(state: State, run: MaintenanceRun, node: MaintainedNode | nu
     default:
       return [
         weightedLine('plain', text),
+        ...listOverdueLines(state, run, node),
         ...(node.step === 'returning' && node.steadySince === null && findNodeWork(maintenance, node) === null
           ? unlockLines(state, node)
           : []),
@@ -297,6 +299,7 @@ function heldLines(state: State, run: MaintenanceRun, node: MaintainedNode): rea
       held.by === 'person' || held.by === 'turn' ? 'warning' : 'danger',
       `On hold: ${formatHoldReason(state, maintenance)}`,
     ),
+    ...listOverdueLines(state, run, node),
     weightedLine('warning', formatCommandActivity(run, node)),
     weightedLine('quiet', held.by === 'rejection' ? 'A repair shows only after a task has started on that node' : ''),
     keyLine(
