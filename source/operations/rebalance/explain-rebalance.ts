@@ -24,9 +24,21 @@ export function formatRebalance(rebalance: Rebalance): string {
   if (chosen.length > 0) {
     return `Force update ${formatNames(chosen.map(({ name }) => name))} (${formatCount(restartCount, 'task')}): ${formatLoad(nodes)}`
   }
-  const isRefused = rows.some(({ suggestedFor }) => suggestedFor !== null)
-  if (isRefused) return `Nothing chosen: ${formatLoad(nodes)}`
+  const hasChoice = rows.some(row => row.suggestedFor !== null || isLeftToChance(row))
+  if (hasChoice) return `Nothing chosen: ${formatLoad(nodes)}`
   return `${isEven(nodes) ? 'Already balanced' : 'No service to rebalance now'}: ${formatLoad(nodes)}`
+}
+
+/** Names the uneven services that are not chosen because their update may not help; `''` if there are none. Untrusted. */
+export function formatDoubtfulServices({ rows }: Rebalance): string {
+  const names = rows.flatMap(row => (isLeftToChance(row) && !row.isChosen ? row.entry.service.name : []))
+  return names.length === 0 ? '' : `Unbalanced, but a force update may not help: ${formatNames(names)}`
+}
+
+/** An uneven service is not suggested if its start-first update spreads it better only by chance. */
+function isLeftToChance({ eligibility, suggestedFor, isUneven, hasPrediction, entry }: RebalanceRow): boolean {
+  const isStartFirst = entry.service.settings.updateConfig.order === 'start-first'
+  return isStartFirst && eligibility.kind === 'open' && suggestedFor === null && isUneven && hasPrediction
 }
 
 const findChosenServices = ({ rows }: Rebalance) =>
@@ -58,19 +70,14 @@ const formatDoubt = (row: RebalanceRow): string =>
   row.eligibility.kind === 'open' ? `${explainRebalanceRow(row)}; chosen anyway` : explainRebalanceRow(row)
 
 /** Says in a few words why a service is suggested or not. Contains names from the cluster: untrusted. */
-export function explainRebalanceRow({
-  eligibility,
-  suggestedFor,
-  isUneven,
-  hasPrediction,
-  entry,
-}: RebalanceRow): string {
+export function explainRebalanceRow(row: RebalanceRow): string {
+  const { eligibility, suggestedFor, isUneven, hasPrediction } = row
   if (eligibility.kind !== 'open') return eligibility.reason
   if (suggestedFor === 'service') return 'spread unevenly'
   if (suggestedFor === 'nodes') return 'fills an emptier node'
   if (!isUneven) return 'spread evenly'
   if (!hasPrediction) return 'no room for new tasks next to the old ones'
-  return entry.service.settings.updateConfig.order === 'start-first'
+  return isLeftToChance(row)
     ? 'start-first: may not help, since old tasks still count'
     : 'a force update would not spread it better'
 }

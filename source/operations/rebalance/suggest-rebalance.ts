@@ -25,7 +25,8 @@ export const UNCHANGED_SUGGESTIONS: RebalanceChoice = { added: [], refused: [] }
 /** The services to force update so that tasks are spread evenly again, and the predicted result. */
 export type Rebalance = {
   /**
-   * All services: suggested ones, then others that the user can choose, then the rest. A choice does not reorder them.
+   * All services: suggested ones, then others that the user can choose, uneven ones first, then the rest. A choice does not
+   * reorder them.
    */
   readonly rows: readonly RebalanceRow[]
   /** All nodes that accept tasks now, with their total number of tasks. */
@@ -93,10 +94,12 @@ export function suggestRebalance(cluster: Cluster, choice: RebalanceChoice = UNC
   }
 }
 
+/** The rebalance without any choice of the user. */
+export const findDefaultRebalance = memoize((cluster: Cluster): Rebalance => suggestRebalance(cluster))
+
 /** The services that a rebalance selects by default. */
-export const findUnevenServices = memoize((cluster: Cluster): readonly string[] =>
-  suggestRebalance(cluster).rows.flatMap(({ isChosen, entry }) => (isChosen ? [entry.service.name] : [])),
-)
+export const findUnevenServices = (cluster: Cluster): readonly string[] =>
+  findDefaultRebalance(cluster).rows.flatMap(({ isChosen, entry }) => (isChosen ? [entry.service.name] : []))
 
 const idOf = ({ entry }: Candidate): string => entry.service.id
 
@@ -105,7 +108,7 @@ function orderCandidates(candidates: readonly Candidate[], suggested: Suggestion
   const rankOf = (candidate: Candidate) =>
     suggested.has(idOf(candidate))
       ? ids.indexOf(idOf(candidate))
-      : ids.length + (candidate.eligibility.kind === 'never' ? 1 : 0)
+      : ids.length + (candidate.eligibility.kind === 'never' ? 2 : isUneven(candidate) ? 0 : 1)
   return candidates.toSorted((one, other) => rankOf(one) - rankOf(other))
 }
 

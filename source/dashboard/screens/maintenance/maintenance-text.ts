@@ -21,7 +21,8 @@ import {
 } from '../../../operations/maintenance/maintenance.ts'
 import { explainStoppedReplicas } from '../../../operations/maintenance/maintenance-plan.ts'
 import { decideNextAction } from '../../../operations/maintenance/next-action.ts'
-import { findUnevenServices } from '../../../operations/rebalance/suggest-rebalance.ts'
+import { formatDoubtfulServices } from '../../../operations/rebalance/explain-rebalance.ts'
+import { findDefaultRebalance, findUnevenServices } from '../../../operations/rebalance/suggest-rebalance.ts'
 import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { formatTimeSince, measureDisplayMs } from '../../state/clock.ts'
@@ -260,9 +261,13 @@ function rebalanceLines(state: State, { name }: MaintainedNode): readonly Mainte
   return [
     weightedLine('good', `${name} is active again. Its old tasks stay on the other nodes.`),
     weightedLine('plain', `Now unbalanced: ${formatNames(uneven)}`),
+    weightedLine('plain', formatDoubt(state)),
     keyLine(state, ['rebalance', 'rebalance'], ['go-on', 'skip']),
   ]
 }
+
+const formatDoubt = ({ swarm: { reading } }: State): string =>
+  reading === null ? '' : formatDoubtfulServices(findDefaultRebalance(reading.cluster))
 
 /** A check that has put the maintenance on hold may pass later. The maintenance still waits for the user then. */
 function formatHoldReason(state: State, maintenance: Maintenance): string {
@@ -412,11 +417,13 @@ function resultLines(state: State, run: MaintenanceRun): readonly MaintenanceLin
   const { maintenance } = run
   const { reading } = state.swarm
   const uneven = maintenance.work === undefined || reading === null ? [] : findUnevenServices(reading.cluster)
+  const doubt = formatDoubt(state)
   return [
     ...summariseResult(state, run),
     ...listUnrestoredNodes(state, maintenance, maintenance.nodes),
     ...listRemainingTies(state, maintenance),
     weightedLine('plain', uneven.length === 0 ? '' : `Now unbalanced: ${formatNames(uneven)}`),
-    keyLine(state, ['go-on', 'close'], uneven.length > 0 && ['rebalance', 'rebalance']),
+    weightedLine('plain', doubt),
+    keyLine(state, ['go-on', 'close'], (uneven.length > 0 || doubt !== '') && ['rebalance', 'rebalance']),
   ]
 }

@@ -5,7 +5,7 @@ import { factsDetail, slotsDetail } from '../details/details.tsx'
 import { findPanelNamed, MIN_ROWS_FOR_TWO, placeAlone } from '../panels/layout.ts'
 import type { Band, Detail, ScreenDefinition } from '../panels/panel.ts'
 import { findSelectedRow } from '../panels/rows.ts'
-import { REBALANCE } from './rebalance.tsx'
+import { REBALANCE, summariseRebalance } from './rebalance.tsx'
 import { PLACEMENT_FACTS } from './rebalance-facts.ts'
 
 const PANELS = [REBALANCE, PLACEMENT_FACTS] as const
@@ -32,12 +32,13 @@ function layoutRebalance(state: State, { width, height }: Area): readonly Band[]
   if (height < MIN_ROWS_FOR_TWO)
     return [[{ panel: findPanelNamed(focus, PANELS) ?? REBALANCE, area: { width, height }, tabs: PANELS }]]
   const share = focus === 'rebalance' ? 0.6 : 0.4
-  const upper = Math.min(REBALANCE.rows(state).length + ROWS_AROUND_LIST, Math.floor(height * share))
+  const rows = summariseRebalance(state).length + REBALANCE.rows(state).length
+  const upper = Math.min(rows + ROWS_AROUND_LIST, Math.floor(height * share))
   return [
     [placeAlone(REBALANCE, { width, height: upper })],
     [placeAlone(PLACEMENT_FACTS, { width, height: height - upper })],
   ]
 }
 
-/** The border, the summary and the headings. */
-const ROWS_AROUND_LIST = 4
+/** The border and the headings. */
+const ROWS_AROUND_LIST = 3

@@ -1,6 +1,10 @@
 import type { ReactNode } from 'react'
 import { memoizeLast } from '../../../basics/memoize.ts'
-import { explainRebalanceRow, formatRebalance } from '../../../operations/rebalance/explain-rebalance.ts'
+import {
+  explainRebalanceRow,
+  formatDoubtfulServices,
+  formatRebalance,
+} from '../../../operations/rebalance/explain-rebalance.ts'
 import {
   listNodeTaskCounts,
   type Rebalance,
@@ -76,13 +80,12 @@ export const REBALANCE: PanelDefinition<RebalanceRow, 'rebalance'> = {
     },
   ],
   inspects: ({ entry }) => ({ kind: 'service', id: entry.service.id }),
-  measure: ({ state }) => measureList(state, REBALANCE) + SUMMARY_ROWS,
+  measure: ({ state }) => measureList(state, REBALANCE) + summariseRebalance(state).length,
   empty: 'No services',
   Component: RebalancePanel,
 }
 
 const NONE: readonly RebalanceRow[] = []
-const SUMMARY_ROWS = 1
 
 /** The rebalance with the user's choices on this screen. `null` before the first reading. */
 export function findRebalance(state: State): Rebalance | null {
@@ -94,16 +97,24 @@ export function findRebalance(state: State): Rebalance | null {
 
 const suggestCached = memoizeLast(suggestRebalance)
 
+/** The lines above the table. */
+export function summariseRebalance(state: State): readonly string[] {
+  const rebalance = findRebalance(state)
+  return rebalance === null ? [] : [formatRebalance(rebalance), formatDoubtfulServices(rebalance)].filter(Boolean)
+}
+
 /** The marks show the chosen services. */
 function RebalancePanel(pane: PaneProps): ReactNode {
-  const rebalance = findRebalance(useDashboardState())
-  const table = useTable(REBALANCE, pane, { above: rebalance === null ? 0 : SUMMARY_ROWS })
-  const chosen = rebalance?.rows.filter(({ isChosen }) => isChosen) ?? []
+  const state = useDashboardState()
+  const summary = summariseRebalance(state)
+  const table = useTable(REBALANCE, pane, { above: summary.length })
+  const chosen = findRebalance(state)?.rows.filter(({ isChosen }) => isChosen) ?? []
+  const look = chosen.length === 0 && summary.length === 1 ? GOOD : PLAIN
   return (
     <Panel {...pane} position={table.position}>
-      {rebalance !== null && (
-        <ListRow>{[span(formatRebalance(rebalance), chosen.length === 0 ? GOOD : PLAIN)]}</ListRow>
-      )}
+      {summary.map(text => (
+        <ListRow key={text}>{[span(text, look)]}</ListRow>
+      ))}
       <Table {...table} marks={chosen.map(table.idOf)} />
     </Panel>
   )

@@ -25,8 +25,7 @@ describe('the host port of a service with one task', () => {
   /** The proxy may run on the workers node2 and node3. */
   function createProxyWorld(constraints = ['node.role==worker']) {
     const swarm = simulatedSwarm({ epochMs: EPOCH_MS, managers: 1, workers: 2 })
-    const spec = serviceSpec('proxy', { replicas: 1 })
-    swarm.create({ ...spec, ...PORT, TaskTemplate: { ...spec.TaskTemplate, Placement: { Constraints: constraints } } })
+    swarm.create({ ...serviceSpec('proxy', { constraints }), ...PORT })
     swarm.pass(30_000)
     const home = swarm.nodes().find(({ ID }) => ID === swarm.tasks('proxy')[0].NodeID).Description.Hostname
     return { world: createWorld({ swarm }), home, other: home === 'node2' ? 'node3' : 'node2' }
@@ -106,3 +105,17 @@ describe('containers outside the swarm', () => {
     assert.equal(readResult(session.pass(30).press('x').pass(5))[1], UNKNOWN[1])
   })
 })
+
+for (const work of ['', ' -- up'])
+  test(`an uneven start-first service is named after :maintenance NODE${work}, and the user can choose it`, () => {
+    const swarm = simulatedSwarm({ epochMs: EPOCH_MS, managers: 1, workers: 2 })
+    swarm.create(
+      serviceSpec('web', { image: 'nginx:1.27', replicas: 3, update: { Parallelism: 1, Order: 'start-first' } }),
+    )
+    swarm.pass(30_000)
+    const session = finish(propose(createWorld({ swarm }).open({ machines: ['node1'] }), `node3${work}`))
+    assert.match(screenOf(session), /Unbalanced, but a force update may not help: web.*B rebalance/s)
+    assert.match(screenOf(session.press('B')), /Nothing chosen/)
+    assert.match(screenOf(session.press('space')), /Force update web \(3 tasks\)/)
+    assert.doesNotMatch(screenOf(session), /Unbalanced, but/)
+  })

@@ -40,3 +40,17 @@ test('a swarm without services is balanced', () => {
   assert.equal(lines[1], '┃ Already balanced: 0 tasks on each node ┃')
   assert.equal(lines[3], '┃ No services ┃')
 })
+
+test('an uneven start-first service is named and listed first, but is not chosen', () => {
+  const services = [
+    apiService({ name: 'api', replicas: 2 }),
+    apiService({ name: 'web', replicas: 2, updateOrder: 'start-first' }),
+  ]
+  const tasks = [...apiTasks('api', ['m1', 'w1']), ...apiTasks('web', ['m1', 'm1'])]
+  const lines = renderScreen(stateOn({ kind: 'rebalance' }, { reading: { ...reading, services, tasks } }), 14)
+  assert.deepEqual(lines.slice(1, 3), [
+    '┃ Nothing chosen: m1 has 3 tasks, w1 has 1 ┃',
+    '┃ Unbalanced, but a force update may not help: web ┃',
+  ])
+  assert.match(lines.slice(4, 6).join('\n'), /› web .*\n┃ api /)
+})
