@@ -4,7 +4,7 @@ import { isSameList } from '../../basics/objects.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { definitionOf } from '../../operations/operation.ts'
 import type { RecordedEntry } from '../../recording/entry.ts'
-import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
+import type { ClusterNode, SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { isNodeLoss, nameJoinedNode } from '../../swarm/cluster/events.ts'
 import {
   belongsToRestart,
@@ -148,6 +148,17 @@ export const isInPause = (entry: RecordedEntry): boolean => entry.kind === 'happ
 /** Whether this is the time of the first reading after a pause. A status with this time may be older. */
 export const isEndOfPause = (journal: readonly JournalEntry[], at: number): boolean =>
   journal.some(entry => entry.kind === 'resumed' && entry.at === at)
+
+/** Whether the user has taken the node out of the swarm. To the managers, a node that has left looks like one that has failed. */
+export const hasLeftSwarm = (journal: readonly JournalEntry[], { name, node }: ClusterNode): boolean =>
+  journal.some(
+    entry =>
+      entry.kind === 'membership' &&
+      entry.action === 'leave' &&
+      entry.result.kind === 'done' &&
+      entry.name === name &&
+      entry.at > node.createdAt,
+  )
 
 type EventEntry<Of extends SwarmEvent> = JournalEntry & { readonly kind: 'happening'; readonly happening: Of }
 type RoutineEvent = Extract<SwarmEvent, { readonly count: number }>

@@ -8,6 +8,7 @@ import { findMember } from '../../../swarm/cluster/quorum.ts'
 import { isPlainHostname } from '../../../swarm/nodes/node-problem.ts'
 import { listDroppedManagers } from '../../state/dropped-managers.ts'
 import { hostUrl } from '../../state/hosts.ts'
+import { hasLeftSwarm } from '../../state/journal.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { explainNoChangeNow, findLinkProblem, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
@@ -71,12 +72,13 @@ function reviewLeave(state: State, change: LeaveSwarm): Question | string {
   return explainNoLeave(state, entry, cluster) ?? askBeforeLeave(change, engine, { entry, cluster, hasQuorum })
 }
 
-function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode, { quorum }: Cluster): string | null {
+function explainNoLeave(state: State, entry: ClusterNode, { quorum }: Cluster): string | null {
+  const { name, node, isSelf } = entry
   const machine = state.swarm.simulation?.status?.machines.find(one => one.name === node.hostname)
   const remove = keyHint(state, 'remove-node', key => `: ${key} removes it from the list`)
   const hasLeft =
     findMember(quorum, node.id)?.successor != null || (machine?.swarm === 'inactive' && machine.power === 'on')
-  if (hasLeft) return `${name} has already left the swarm${remove}`
+  if (hasLeft || hasLeftSwarm(state.swarm.journal, entry)) return `${name} has already left the swarm${remove}`
   if (machine !== undefined && machine.power !== 'on') return `${name} isn't running, so it can't leave${remove}`
   if (isSelf && findLinkProblem(state)?.kind === 'not-a-swarm') return `${name} has already left the swarm`
   return node.state === 'down' && !isSelf ? `${name} is down, so it can't leave${remove}` : null

@@ -30,6 +30,7 @@ import { measureDisplayMs } from '../../state/clock.ts'
 import { keepLoginSwitch } from '../../state/deploy-logins.ts'
 import { type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
+import { hasLeftSwarm } from '../../state/journal.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { MaintenanceState } from '../../state/maintenance.ts'
 import type { CommandRequest, RunningOperation } from '../../state/operations.ts'
@@ -224,7 +225,11 @@ export const watchOperation = (running: RunningOperation, after: Cluster, now: n
 export function findObstacle(state: State, operation: Operation): string | null {
   const reason = findReasonToWait(state, operation)
   if (reason !== null || state.swarm.reading === null) return reason
-  return guardOperation(operation, state.swarm.reading.cluster, { isReadOnly: state.settings.isReadOnly })
+  const { cluster } = state.swarm.reading
+  const removed = operation.kind === 'remove-node' && cluster.nodeById.get(operation.nodeId)
+  if (removed && removed.node.state === 'ready' && hasLeftSwarm(state.swarm.journal, removed))
+    return `${removed.name} has left the swarm: wait until it is Down, then remove it`
+  return guardOperation(operation, cluster, { isReadOnly: state.settings.isReadOnly })
 }
 
 /**

@@ -6,7 +6,7 @@ import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { afterComma, formatMaintenance } from '../../../swarm/doctor/subject.ts'
 import { displayNow, measureDisplayMs, swarmNow } from '../../state/clock.ts'
-import { isEndOfPause } from '../../state/journal.ts'
+import { hasLeftSwarm, isEndOfPause } from '../../state/journal.ts'
 import type { State } from '../../state/state.ts'
 import { measureNodeStateAgeMs } from '../node/node-state-age.ts'
 import { type Age, type Cause, measureAge } from './cause.ts'
@@ -24,7 +24,7 @@ export function listNodeCauses(
     .filter(({ kind }) => kind !== 'quorum-lost' && !(kind === 'dead-double' && isManagerDown))
     .map(finding => ({
       text:
-        isDownFinding(finding) && hasLeft(state, entry)
+        isDownFinding(finding) && hasLeftSwarm(state.swarm.journal, entry)
           ? 'has left the swarm, and is listed until you remove it'
           : formatFinding(finding, entry, cluster, swarmNow(state)),
       age: measureFindingAge(state, finding, entry),
@@ -33,17 +33,6 @@ export function listNodeCauses(
 
 const isDownFinding = (finding: Finding): boolean =>
   finding.kind === 'node-down' || (finding.kind === 'manager-down' && finding.vote === 'missing')
-
-/** To the managers, a node that has left looks like one that has failed. */
-const hasLeft = ({ swarm: { journal } }: State, { name, node }: ClusterNode): boolean =>
-  journal.some(
-    entry =>
-      entry.kind === 'membership' &&
-      entry.action === 'leave' &&
-      entry.result.kind === 'done' &&
-      entry.name === name &&
-      entry.at > node.createdAt,
-  )
 
 /** The texts of the doctor, without the name of the node, which stands beside them. */
 function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Cluster, now: number): string {

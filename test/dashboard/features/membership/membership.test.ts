@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { maskUserSecrets } from '../../../../source/demo/redact-state.ts'
-import { apiManager, apiNode } from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, nodeIdOf } from '../../../helpers/builders/api.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { startDashboard } from '../../../helpers/start-dashboard.ts'
@@ -150,4 +150,15 @@ test('over ssh, the command to leave takes the way of swarmtop, unless that coul
   assert.match(ask(route, '10.9.0.5'), /\$ ssh -J m1 ops@10\.9\.0\.4 docker swarm leave/)
   for (const frame of [ask(route, '10.9.0.4'), ask([], '10.9.0.5')])
     assert.match(frame, /run it on that node itself[\s\S]*\$ docker swarm leave/)
+})
+
+test('a node that has left is Ready for a while, and its removal must wait until it is Down', () => {
+  const app = appWith({ nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' })] })
+  const enter = (line: string) => app.press(':').type(line).press('enter')
+  assert.match(frameOf(enter('remove w1').state), /run docker swarm leave on it first/)
+  app.press('esc')
+  const change = { kind: 'membership', action: 'leave', name: 'w1', host: 0, nodeId: nodeIdOf('w1'), isForced: false }
+  app.happen({ kind: 'membership-answered', change, error: null })
+  assert.equal(enter('remove w1').notice, 'w1 has left the swarm: wait until it is Down, then remove it')
+  assert.match(enter('leave w1').notice, /^w1 has already left the swarm/)
 })
