@@ -209,15 +209,15 @@ function findSelectionToStore(
 }
 
 /**
- * Whether the selected object of the panel in focus is gone, so that keys apply to another one. Rows that a filter
- * already hid do not count.
+ * The ID of the selected row of the panel in focus if that row is gone, so that keys apply to another one; otherwise
+ * `null`. Rows that a filter already hid do not count.
  */
-export function hasLostSelection(state: State, before: State): boolean {
+export function findLostSelection(state: State, before: State): string | null {
   const { name, detailsOf: focus = name } = focusedPanel(before)
   const chosen = currentView(before).selection[focus]
   const isActedOn = focus === 'nodes' || focus === 'services' || focus === 'matrix' || focus === 'doctor'
-  if (!isActedOn || chosen === undefined || !rowIds(before, focus).includes(chosen)) return false
-  return !rowIds(state, focus).includes(chosen)
+  if (!isActedOn || chosen === undefined || !rowIds(before, focus).includes(chosen)) return null
+  return rowIds(state, focus).includes(chosen) ? null : chosen
 }
 
 /** Whether a step has led to another screen. */

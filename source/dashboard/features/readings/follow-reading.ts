@@ -1,14 +1,19 @@
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { findCreatedService } from '../../../operations/create-service.ts'
+import { definitionOf, isCommandOperation, type Operation, targetKeyOf } from '../../../operations/operation.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { findSelectedRow } from '../../screens/panels/rows.ts'
 import { allIds, focusedPanel } from '../../screens/registry.ts'
 import { notify, withNavigation, withView } from '../../state/change-state.ts'
+import { displayNow } from '../../state/clock.ts'
 import { applyInOrder, type Step, type Transition } from '../../state/effect.ts'
+import type { JournalEntry } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { planAgainIfOutdated } from '../deploy/plan-command.ts'
 import { dropRevertedDeploy, dropUndoneRotations } from '../deploy/revert-deploy.ts'
-import { hasLostSelection, selectRow, storeSelections } from '../navigation/views.ts'
+import { findLostSelection, selectRow, storeSelections } from '../navigation/views.ts'
 import { confirmIfDue } from '../operations/answer-question.ts'
 import { checkDoneSequences } from '../operations/end-sequence.ts'
 import { followOperations } from '../operations/send-operation.ts'
@@ -41,17 +46,45 @@ const AFTER_EACH_READING: readonly Transition<[before: State, cluster: Cluster]>
 ]
 
 /**
- * Keeps the selection on its object. If the object is gone, a warning says that keys now apply to another one. If the
- * reading also closed a question, the message about the question stays instead.
+ * Keeps the selection on its object. If the object is gone, a warning says that keys now apply to another one, unless
+ * the user has caused that. If the reading also closed a question, the message about the question stays instead.
  */
-function keepSelection(state: State, before: State): State {
+function keepSelection(state: State, before: State, cluster: Cluster): State {
   const kept = removeStaleMarks(storeSelections(state, before))
-  if (before.swarm.reading === null || !hasLostSelection(state, before)) return kept
+  if (before.swarm.reading === null) return kept
+  const lostId = findLostSelection(state, before)
+  if (lostId === null) return kept
   // Enter must not start the fix of another finding.
   const { detailsOf } = focusedPanel(kept)
   const inList = detailsOf === undefined ? kept : selectRow(kept, detailsOf, null)
   if (before.swarm.operations.question !== null && state.swarm.operations.question === null) return inList
+  if (isOwnDoing(state, lostId, before.swarm.reading.cluster, cluster)) return inList
   return notify(inList, 'warning', `The selected item is gone${formatSelected(inList)}`)
+}
+
+/**
+ * Whether a change by the user explains why a row is gone. A node or a service is deleted only by its removal or by a
+ * command. Any change may end a finding, or take a row out of a filter.
+ */
+function isOwnDoing(state: State, id: string, before: Cluster, after: Cluster): boolean {
+  const recent = state.swarm.journal.filter(({ at }) => displayNow(state) - at < MAX_EFFECT_DELAY_MS)
+  const changes = [...state.swarm.operations.running, ...recent.filter(entry => entry.kind === 'operation')]
+  const isIn = ({ nodeById, serviceById }: Cluster): boolean => nodeById.has(id) || serviceById.has(id)
+  if (!isIn(before) || isIn(after))
+    return changes.length > 0 || recent.some(({ kind }) => MACHINE_CHANGES.includes(kind))
+  return changes.some(({ operation }) => mayDelete(operation, id, before))
+}
+
+/** A finding may last until the new tasks have run for a while. */
+const MAX_EFFECT_DELAY_MS = 2 * MINUTE_MS
+
+const MACHINE_CHANGES: readonly JournalEntry['kind'][] = ['fault', 'membership', 'new-cluster']
+
+function mayDelete(operation: Operation, id: string, { serviceById }: Cluster): boolean {
+  const service = serviceById.get(id)?.service
+  if (isCommandOperation(operation)) return service === undefined || operation.services.includes(service.name)
+  if (operation.kind === 'remove-stack') return service !== undefined && stackOf(service) === operation.stack
+  return definitionOf(operation).isRemoval === true && targetKeyOf(operation) === id
 }
 
 /** Selects a service that the user has just created, in the first reading that has it. */
