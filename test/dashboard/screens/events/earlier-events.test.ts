@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { listEventRows } from '../../../../source/dashboard/screens/events/event-rows.ts'
 import { formatEvent } from '../../../../source/dashboard/screens/events/events.tsx'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
@@ -8,18 +9,16 @@ import { Onlookers } from '../../../helpers/dashboard/onlookers.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 
-const MINUTE = 60_000
-
 /** `api` has run for a minute on each of three nodes. No dashboard has seen that. */
 function createSwarm() {
   const crash = { exit: { chance: 1, afterMs: [1000, 1000], code: 1 } }
   const swarm = simulatedSwarm({ managers: 1, workers: 2, images: { 'app:1': {}, 'app:2': crash, 'app:3': crash } })
   swarm.create(serviceSpec('api', { image: 'app:1', replicas: 3 }))
-  swarm.pass(MINUTE)
+  swarm.pass(MINUTE_MS)
   return swarm
 }
 
-function deploy(swarm, image, waitMs = MINUTE) {
+function deploy(swarm, image, waitMs = MINUTE_MS) {
   swarm.changeService('api', spec => ({
     ...spec,
     TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { ...spec.TaskTemplate.ContainerSpec, Image: image } },
@@ -35,7 +34,7 @@ describe('a node that died before the start', () => {
   function start(t, meanwhile = () => {}) {
     const swarm = createSwarm()
     swarm.strike('node2', 'kill')
-    swarm.pass(5 * MINUTE)
+    swarm.pass(5 * MINUTE_MS)
     meanwhile(swarm)
     return new Onlookers(t, swarm).pass(1)
   }
@@ -114,7 +113,7 @@ test('the overview has the time of an event for 24 hours, and then its day', t =
 test('without a list of events, the strip has the newest event of the last hour', t => {
   const swarm = createSwarm()
   swarm.changeService('api', spec => ({ ...spec, Labels: { team: 'shop' } }))
-  swarm.pass(59 * MINUTE)
+  swarm.pass(59 * MINUTE_MS)
   const seen = new Onlookers(t, swarm).pass(1)
   assert.match(smallFrameOf(seen), /^ 12:01:\d\d api updated: label team/m)
   assert.match(smallFrameOf(seen.pass(60, 60)), /^ No new events/m)
