@@ -55,6 +55,14 @@ test('a reboot costs one measurement', async t => {
   assert.deepEqual([await measureAfter(0), await measureAfter(10_000), await measureAfter(10_000)], [0, null, 2])
 })
 
+test('a login with another amount of memory than the engine is on another machine', async t => {
+  const { measureAfter } = createMachine(
+    t,
+    ...[busy(0, 0), busy(50, 50)].map(text => text.replace('8388608', '16777216')),
+  )
+  assert.equal(await measureAfter(0), null)
+})
+
 for (const [what, answer] of [
   ['a refused command', new Error('refused')],
   ['the answer of a forced command', 'HTTP/1.1 400 Bad Request'],

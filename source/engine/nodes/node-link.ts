@@ -103,10 +103,21 @@ export function createApiLink(
   clock: Clock,
   close: () => void,
 ): NodeLink {
-  // This session stays open, and is not worth a second login if the shared one has no room for it.
-  const procSession =
-    endpoint.kind === 'ssh' ? new NodeSession(endpoint, logins.guard, logins, ['-o', NO_OWN_LOGIN]) : null
   let isHere: boolean | undefined
+
+  /** A session that stayed open could take the last one of the shared login from the dashboard. */
+  function runOnce(
+    ssh: SshEndpoint,
+    word: 'proc' | 'addresses',
+    signal: AbortSignal,
+    options: readonly string[] = [],
+  ): Promise<string> {
+    const session = new NodeSession(ssh, logins.guard, logins, options)
+    return session
+      .run(word, signal)
+      .then(String, () => '')
+      .finally(() => session.close())
+  }
 
   async function readLocalProc(signal: AbortSignal): Promise<string> {
     if (endpoint.kind === 'unix' && isHere === undefined) {
@@ -120,7 +131,8 @@ export function createApiLink(
     client,
     identify: signal => identifyEngine(client, signal),
     readUsage: createStatsReader(client, clock, { isShared: endpoint.kind === 'ssh' }),
-    readProc: signal => procSession?.run('proc', signal).then(String) ?? readLocalProc(signal),
+    readProc: signal =>
+      endpoint.kind === 'ssh' ? runOnce(endpoint, 'proc', signal, ['-o', NO_OWN_LOGIN]) : readLocalProc(signal),
     readDisk: async signal => {
       const info = await readInfo(client, signal)
       if (!info.ok) return null
@@ -130,18 +142,10 @@ export function createApiLink(
     },
     readAddresses: async signal => {
       if (endpoint.kind !== 'ssh') return endpoint.kind === 'unix' ? readLocalAddresses(client, signal) : []
-      const session = new NodeSession(endpoint, logins.guard, logins)
-      const output = await session.run('addresses', signal).catch(() => '')
-      session.close()
-      return String(output)
-        .split(/[\s/]+/)
-        .filter(word => isIP(word) !== 0)
+      return (await runOnce(endpoint, 'addresses', signal)).split(/[\s/]+/).filter(word => isIP(word) !== 0)
     },
     needsLogin: () => false,
-    close: () => {
-      procSession?.close()
-      close()
-    },
+    close,
   }
 }
 

@@ -9,8 +9,13 @@ import { readDriverBytes, readDriverStatus } from './read-disk.ts'
 /** The CPU and memory that all processes of a node's machine use. Resolves with `null` if they cannot be read. */
 export type MachineReader = (link: NodeLink, capacity: Resources, signal: AbortSignal) => Promise<Resources | null>
 
-/** The CPU time of all cores since the boot, and the memory in use. */
-type Counters = { readonly busyTicks: number; readonly totalTicks: number; readonly usedBytes: number }
+/** The CPU time of all cores since the boot, and the memory. */
+type Counters = {
+  readonly busyTicks: number
+  readonly totalTicks: number
+  readonly usedBytes: number
+  readonly totalBytes: number
+}
 
 /** An older sample would give the average of a long time. A failed one is not repeated within this time. */
 const MAX_AGE_MS = 2 * MINUTE_MS
@@ -32,7 +37,7 @@ export function createMachineReader(clock: Clock): MachineReader {
     const known = samples.get(link)
     const isRecent = known !== undefined && clock.monotonicNow() - known.at < MAX_AGE_MS
     const before = isRecent ? known.counters : await takeSample(link, signal)
-    if (before === null) return null
+    if (before === null || isOtherMachine(before, capacity)) return null
     const remainingMs = FIRST_INTERVAL_MS - (isRecent ? clock.monotonicNow() - known.at : 0)
     if (remainingMs > 0) await sleep(clock, remainingMs, signal)
     const after = await takeSample(link, signal)
@@ -42,6 +47,10 @@ export function createMachineReader(clock: Clock): MachineReader {
     return { nanoCpus: Math.round(Math.min(1, Math.max(0, share)) * capacity.nanoCpus), memoryBytes: after.usedBytes }
   }
 }
+
+/** The socket of a login may lead to an engine in a virtual machine, which has another amount of memory. */
+const isOtherMachine = ({ totalBytes }: Counters, { memoryBytes }: Resources): boolean =>
+  Math.abs(totalBytes - memoryBytes) > 0.1 * memoryBytes
 
 /**
  * Parses the lines of `/proc/stat` and `/proc/meminfo`. A core that waits for a disk is idle. The two columns for
@@ -59,6 +68,7 @@ function parseCounters(text: string): Counters | null {
     busyTicks: sum(ticks) - idle - iowait,
     totalTicks: sum(ticks),
     usedBytes: Math.max(0, Number(totalKib) - Number(availableKib)) * 1024,
+    totalBytes: Number(totalKib) * 1024,
   }
 }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { copyFileSync, writeFileSync } from 'node:fs'
+import { totalmem } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
@@ -15,6 +16,7 @@ import { explainNodeProblem, listDockerWords } from '../../../source/swarm/nodes
 import { HeldClock } from '../../helpers/held-clock.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 import { SSH_ENDPOINT } from '../../helpers/servers/fake-ssh.ts'
 import { findSshServerObstacle, startSshServer } from '../../helpers/servers/ssh-server.ts'
@@ -82,7 +84,7 @@ async function start(t: TestContext, { onManager = [], onNode = [], inHostBlock 
     const { promise, resolve } = Promise.withResolvers()
     const target = { ...TARGET, node: { ...NODE, isSelf } }
     await performer.perform(
-      { kind: 'read-usage', target, tasks, capacity: { nanoCpus: 2e9, memoryBytes: 1e9 } },
+      { kind: 'read-usage', target, tasks, capacity: { nanoCpus: 2e9, memoryBytes: totalmem() } },
       resolve,
     )
     return (await promise).result.value.usage.machine?.memoryBytes > 0 ? 'machine' : 'tasks'
@@ -204,6 +206,12 @@ describe('the CPU and memory of a machine', { skip: findSshServerObstacle() }, (
       assert.deepEqual([await measure({ isSelf: true }), await measure({ isSelf: true })], [source, source])
       assert((await read()).ok)
       assert.equal(manager.count().connections, 1)
+      const isOpen = () =>
+        spawnSync('sh', [
+          '-c',
+          `cd /proc; for id in $(cat ${process.pid}/task/*/children); do cat $id/cmdline; done`,
+        ]).stdout.includes('read -r word')
+      await waitFor('the end of the sessions, which other calls may need', async () => !isOpen())
     })
   }
 })
