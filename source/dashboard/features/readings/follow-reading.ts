@@ -63,16 +63,17 @@ function keepSelection(state: State, before: State, cluster: Cluster): State {
 }
 
 /**
- * Whether a change by the user explains why a row is gone. A node or a service is deleted only by its removal or by a
- * command. Any change may end a finding, or take a row out of a filter.
+ * Whether a change by the user explains why a row is gone. Any change may end a finding. A node or a service leaves a
+ * filter by a change of itself, and is deleted only by its removal or by a command.
  */
 function isOwnDoing(state: State, id: string, before: Cluster, after: Cluster): boolean {
   const recent = state.swarm.journal.filter(({ at }) => displayNow(state) - at < MAX_EFFECT_DELAY_MS)
   const changes = [...state.swarm.operations.running, ...recent.filter(entry => entry.kind === 'operation')]
   const isIn = ({ nodeById, serviceById }: Cluster): boolean => nodeById.has(id) || serviceById.has(id)
-  if (!isIn(before) || isIn(after))
-    return changes.length > 0 || recent.some(({ kind }) => MACHINE_CHANGES.includes(kind))
-  return changes.some(({ operation }) => mayDelete(operation, id, before))
+  if (!isIn(before)) return changes.length > 0 || recent.some(({ kind }) => MACHINE_CHANGES.includes(kind))
+  return changes.some(({ operation }) =>
+    isIn(after) ? targetKeyOf(operation) === id : mayDelete(operation, id, before),
+  )
 }
 
 /** A finding may last until the new tasks have run for a while. */

@@ -50,6 +50,16 @@ describe('the warning that the selected item is gone', () => {
       assert.equal(isWarned(session), true)
     })
 
+  for (const [line, expected] of [
+    [':scale api 3', true],
+    [':activate node4', false],
+  ])
+    test(`${expected ? 'follows' : 'does not follow'} a node that leaves the filter after ${line}`, () => {
+      const session = confirm(enter(enter(enter(open(), ':nodes'), '/node4 drained').press('down').pass(1), line))
+      if (expected) changeNode4(session.swarm, 'activate')
+      assert.equal(isWarned(session), expected)
+    })
+
   function selectFinding(session) {
     enter(enter(session, ':doctor'), '/drained').press('down').pass(1)
     assert.match(frameOf(session.app.state), /›.*node4 is drained/)
