@@ -45,6 +45,23 @@ describe('the screen behind a card', () => {
     })
   }
 
+  test('has the node lit whose maintenance has risks', async t => {
+    const dashboard = await startDashboard(t, 'quiet-day', { columns: 160, rows: 70 })
+    await dashboard.enter(':maintenance node4')
+    await dashboard.pass(3000)
+    await dashboard.press('y')
+    assert.match(dashboard.screen(), /Start the maintenance with these risks/)
+    assert.deepEqual(readRoles(dashboard, /› (node4) /), ['selected'])
+  })
+
+  test('has the slot lit whose task is to be restarted', async t => {
+    const dashboard = await startDashboard(t, 'quiet-day', { columns: 160, rows: 70 })
+    await dashboard.press('tab')
+    await dashboard.enter(':restart-task')
+    await dashboard.pass(1000)
+    assert.deepEqual(readRoles(dashboard, /› (checkout) +1 /), ['selected'])
+  })
+
   for (const [key, title] of [
     ['f', 'Force update'],
     ['n', 'New service'],
