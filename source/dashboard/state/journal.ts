@@ -207,6 +207,7 @@ function mergeFailure(
   const keepsParts = before.times < MAX_PARTS && mayBelongToRestart(toEventFacts(happening))
   const repeated: RepeatedFailure = {
     times: before.times + 1,
+    firstAt: before.firstAt,
     tasks: addName(before.tasks, happening.task, copies),
     nodes: addName(before.nodes, toEventFacts(happening).node, copies),
     ...(keepsParts && { parts: [...listParts(existing), { kind: 'happening', at, happening }] }),
@@ -231,6 +232,7 @@ export function toEventFacts(happening: FailureEvent): FailureFacts {
 
 export const countOnce = (happening: FailureEvent): RepeatedFailure => ({
   times: 1,
+  firstAt: happening.at,
   tasks: new Set([happening.task]),
   nodes: new Set('node' in happening && happening.node !== '' ? [happening.node] : []),
 })

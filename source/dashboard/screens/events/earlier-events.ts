@@ -16,7 +16,7 @@ import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry, RepeatedFailure } from '../../state/observations.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
-import { type TaskHistory, withObservedHistory } from '../../state/task-history.ts'
+import type { TaskHistory } from '../../state/task-history.ts'
 import { findChangeTime, listLastChanges, summariseChanges } from '../service/change-summary.ts'
 
 export type EventRow = JournalEntry | EarlierEvent
@@ -41,12 +41,15 @@ type EarlierTaskEvent = {
 /** The last change of a service. Swarm keeps no older one. */
 type EarlierChange = { readonly kind: 'earlier'; readonly at: number; readonly service: Service }
 
-/** A node that was down in the first reading. `message`: Swarm's reason. */
+/** A node that was down in the first reading. */
 type EarlierDeath = {
   readonly kind: 'earlier'
   readonly at: number
   readonly node: ClusterNode
+  /** Swarm's reason. */
   readonly message: string
+  /** No lost task shows the time, so it is that of the node's last change. */
+  readonly mayBeEarlier: boolean
 }
 
 /** `at`: by the swarm's clock. `hasTasks`: whether the events of single tasks are included. */
@@ -73,9 +76,9 @@ export const isEmptyChange = (row: EventRow): boolean =>
 export function formatEarlierEvent(event: EarlierEvent, state: State): string {
   if ('service' in event) return formatChange(event.service, state)
   if ('task' in event) return formatTaskEvent(event, state)
-  const { at, node, message } = event
+  const { at, node, message, mayBeEarlier } = event
   const happening = { at, kind: 'node-state-changed', node: node.name, from: 'ready', to: 'down', message } as const
-  return describeEntry({ kind: 'happening', at, happening }).text
+  return `${describeEntry({ kind: 'happening', at, happening }).text}${mayBeEarlier ? ' (or earlier)' : ''}`
 }
 
 /** A scale has the words of the journal. Events can be copied, so other changes leave out values that may be secrets. */
@@ -122,17 +125,25 @@ function listDeaths(
   nodeById: Cluster['nodeById'],
   history: TaskHistory,
 ): readonly EarlierDeath[] {
-  const findService = (task: Task) => services.find(({ service }) => service.id === task.serviceId)?.service
-  return [...history.nodeAbsences].flatMap(([nodeId, [first]]): readonly EarlierDeath[] => {
+  const dead = [...history.nodeAbsences].flatMap(([nodeId, [first]]) => {
     const node = nodeById.get(nodeId)
     if (node === undefined || first?.firstMessage === undefined || first.since === 0) return []
-    const lossTimes = node.tasks.flatMap(task => {
-      const observed = withObservedHistory(history, task)
-      const service = observed.nodeLostAt === first.since ? findService(task) : undefined
-      return (service && findLossTime(observed, service)) ?? []
-    })
-    const at = lossTimes.length > 0 ? Math.min(...lossTimes) : first.since - MISSED_HEARTBEATS_MS
-    return [{ kind: 'earlier', at, node, message: first.firstMessage }]
+    return { node, since: first.since, message: first.firstMessage }
+  })
+  if (dead.length === 0) return []
+  const lost = services.flatMap(entry =>
+    [...observedTasksBySlot(history, entry).values()]
+      .flat()
+      .flatMap(observed => (observed.nodeLostAt === null ? [] : { observed, service: entry.service })),
+  )
+  const lostByNode = Map.groupBy(lost, ({ observed }) => observed.task.nodeId)
+  return dead.map(({ node, since, message }) => {
+    const lossTimes = (lostByNode.get(node.node.id) ?? [])
+      .filter(({ observed }) => observed.nodeLostAt === since)
+      .flatMap(({ observed, service }) => findLossTime(observed, service) ?? [])
+    const mayBeEarlier = lossTimes.length === 0
+    const at = mayBeEarlier ? since - MISSED_HEARTBEATS_MS : Math.min(...lossTimes)
+    return { kind: 'earlier', at, node, message, mayBeEarlier }
   })
 }
 

@@ -14,8 +14,9 @@ import type { EventRow } from './earlier-events.ts'
 export function findEventScreen(entry: EventRow, cluster: Cluster): ScreenRef | null {
   if (entry.kind === 'earlier') {
     if ('node' in entry) return screenOf({ kind: 'node', id: entry.node.node.id })
-    return 'service' in entry
-      ? screenOf({ kind: 'service', id: entry.service.id })
+    if ('service' in entry) return screenOf({ kind: 'service', id: entry.service.id })
+    return (entry.repeated?.tasks.size ?? 1) > 1
+      ? screenOf({ kind: 'service', id: entry.task.serviceId })
       : findSlotScreen(formatTaskName(entry.task, cluster), cluster)
   }
   if (entry.kind === 'happening') {

@@ -1,11 +1,11 @@
-import { identifyCause } from '../../../swarm/cluster/failure-series.ts'
+import { identifyCause, MAX_SERIES_BREAK_MS } from '../../../swarm/cluster/failure-series.ts'
 import type { NameLookup } from '../../../swarm/snapshot/task.ts'
 import { countOnce, findChangedService, type TaskEndEvent, toEventFacts } from '../../state/journal.ts'
 import { serviceOfTaskName } from '../../state/journal-text.ts'
 import type { RepeatedFailure } from '../../state/observations.ts'
 import { type EventRow, toTaskEnd } from './earlier-events.ts'
 
-/** The failures with one cause since the last change of their service. The first row is the newest. */
+/** The failures with one cause since the last change of their service, without a long break. The first row is the newest. */
 type Series = { readonly rows: EventRow[]; readonly counts: RepeatedFailure[] }
 
 /**
@@ -39,8 +39,12 @@ function findSeries(rows: readonly EventRow[], names: NameLookup): readonly Seri
       continue
     }
     const open = openByService.getOrInsertComputed(serviceOfTaskName(failure.task), () => new Map())
-    const series = open.getOrInsertComputed(identifyCause(toEventFacts(failure)), () => ({ rows: [], counts: [] }))
-    if (series.rows.length === 0) all.push(series)
+    const cause = identifyCause(toEventFacts(failure))
+    const newer = open.get(cause)
+    const breakMs = (newer?.counts.at(-1)?.firstAt ?? 0) - failure.at
+    const series: Series = newer !== undefined && breakMs < MAX_SERIES_BREAK_MS ? newer : { rows: [], counts: [] }
+    if (series !== newer) all.push(series)
+    open.set(cause, series)
     series.rows.push(row)
     series.counts.push(('repeated' in row && row.repeated) || countOnce(failure))
   }
@@ -62,6 +66,7 @@ function nameChangedService(row: EventRow): string | null {
 
 const addCounts = (counts: readonly RepeatedFailure[]): RepeatedFailure => ({
   times: counts.reduce((total, { times }) => total + times, 0),
+  firstAt: counts.at(-1)?.firstAt ?? 0,
   tasks: new Set(counts.flatMap(({ tasks }) => [...tasks])),
   nodes: new Set(counts.flatMap(({ nodes }) => [...nodes])),
 })

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
+import { HOUR_MS, MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { listEventRows } from '../../../../source/dashboard/screens/events/event-rows.ts'
+import { findEventScreen } from '../../../../source/dashboard/screens/events/event-target.ts'
 import { formatEvent } from '../../../../source/dashboard/screens/events/events.tsx'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import { findSlotLives, observedTasksBySlot } from '../../../../source/dashboard/state/slot-tasks.ts'
@@ -65,6 +66,13 @@ describe('a node that died before the start', () => {
   })
 })
 
+test('the death of a node without tasks may be earlier than its last change', t => {
+  const swarm = simulatedSwarm({ managers: 1, workers: 1 })
+  swarm.strike('node2', 'kill')
+  swarm.pass(5 * MINUTE_MS)
+  assert.deepEqual(textsOf(new Onlookers(t, swarm).pass(1)), ['node2 is down: heartbeat failure (or earlier)'])
+})
+
 test('a node that dies after the start has one event too', t => {
   const seen = new Onlookers(t, createSwarm()).pass(1)
   seen.swarm.strike('node2', 'kill')
@@ -84,6 +92,13 @@ describe('a crash loop after an update', () => {
     assert.equal(update, 'api updated: image app 1 → 2')
   })
 
+  test('stays one row however long it lasts, and Enter opens its service', t => {
+    const seen = new Onlookers(t, deploy(createSwarm(), 'app:2')).pass(1)
+    const [row] = listEventRows(seen.app.state)
+    assert.equal(findEventScreen(row, seen.app.state.swarm.reading.cluster).ref.kind, 'service')
+    assert.equal(textsOf(seen.pass(2400, 120))[1], 'api updated: image app 1 → 2')
+  })
+
   test('has all its rows on the events screen', t => {
     const screen = new Onlookers(t, deploy(createSwarm(), 'app:2')).pass(1).screen('7')
     for (const row of [/failed on/g, /created on \w+ with app:2/g]) assert.ok(screen.match(row).length > 3)
@@ -95,6 +110,13 @@ describe('a crash loop after an update', () => {
     deploy(seen.swarm, 'app:3', 0)
     assert.equal(textsOf(seen.pass(40)).filter(text => text.includes('times)')).length, 2)
   })
+})
+
+test('failures with a long break between them have a row each', t => {
+  const swarm = simulatedSwarm({ images: { 'app:1': { exit: { chance: 1, afterMs: [HOUR_MS, HOUR_MS], code: 1 } } } })
+  swarm.create(serviceSpec('api', { image: 'app:1' }))
+  swarm.pass(3.5 * HOUR_MS)
+  assert.equal(textsOf(new Onlookers(t, swarm).pass(1)).filter(text => text.includes('failed')).length, 3)
 })
 
 test('a deploy that changed nothing has a row only on the events screen', t => {
