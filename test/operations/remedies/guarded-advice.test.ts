@@ -171,7 +171,7 @@ test('the first screen names no promotion, which could stop a service', () => {
     tasks: apiTasks('api', ['w1']),
   }
   const frame = frameOf(stateOf({ reading, columns: 200, rows: 50 }))
-  assert.match(frame, /4 managers are no safer than 3\. Use an odd number/)
+  assert.match(frame, /4 of 4 managers.*2 tips · ! checks/)
   assert.doesNotMatch(frame, /promote w1/i)
 })
 
