@@ -79,7 +79,7 @@ async function benchScreen(report: Report, { nodes, services, replicas }: typeof
 
 async function measureRecording(size: RecordedSize): Promise<RecordingFigures> {
   const script = fileURLToPath(new URL('measure-recording.ts', import.meta.url))
-  const child = fork(script, [JSON.stringify(size)], { execArgv: ['--import', 'tsx'] })
+  const child = fork(script, [JSON.stringify(size)])
   const [figures] = (await once(child, 'message')) as [RecordingFigures]
   return figures
 }

@@ -26,7 +26,7 @@ const SWARMS: readonly BusySwarm[] = [
 export async function benchReplay(report: Report): Promise<void> {
   for (const swarm of SWARMS) {
     const script = fileURLToPath(new URL('measure-replay.ts', import.meta.url))
-    const child = fork(script, [], { execArgv: ['--import', 'tsx'] })
+    const child = fork(script)
     child.send(swarm)
     const [figures] = (await once(child, 'message')) as [ReplayFigures]
     const { megabytes, hours, openMs, longestPauseMs, jumpsMs, drawnMs, memoryMb } = figures

@@ -62,7 +62,7 @@ test('every npm script exists', () => {
 })
 
 test('users install a file, because anyone can register the name at npm', () => {
-  const read = (text: string) => findAll(text, /(?:npx(?! tsx )|npm install -g) ([^\s`]+)/g)
+  const read = (text: string) => findAll(text, /(?:npx|npm install -g) ([^\s`]+)/g)
   for (const [page, name] of collect('installations', read)) assert.match(name, /^(?:"\.\/|git\+)/, page)
 })
 

@@ -16,7 +16,7 @@ test('a signal ends a program with a blocked thread, after its cleanup', async c
     process.on('exit', () => console.log('cleaned up'))
     open('${path('pipe')}', 'r', () => {})
     console.log('waits')`
-  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script])
+  const child = spawn(process.execPath, ['--input-type=module', '-e', script])
   const output: string[] = []
   child.stdout.on('data', text => output.push(String(text)))
   await once(child.stdout, 'data')

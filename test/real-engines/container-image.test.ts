@@ -78,7 +78,7 @@ const FILES = {
 }
 
 /** Packages that the build does not need, and that take most of the space; and a cache that other tests write to. */
-const LEFT_OUT = ['.cache', '@biomejs', '@esbuild', '@lydell', '@typescript']
+const LEFT_OUT = ['.cache', '@biomejs', '@lydell', '@typescript']
 
 async function importBase(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'swarmtop-base-'))

@@ -62,7 +62,7 @@ async function labOfAnotherProcess() {
     const { machines } = await startLab({ engines: 1 })
     console.log(machines[0].namespace)
     setInterval(() => {}, 1000)`
-  const args = ['--import', 'tsx', '--input-type=module', '--eval', script]
+  const args = ['--input-type=module', '--eval', script]
   const owner = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
   const [line] = await once(owner.stdout, 'data')
   return {

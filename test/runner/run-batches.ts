@@ -22,7 +22,7 @@ export async function runBatches(phase: Phase, { name, signal, results }: Settin
   const names = name === undefined ? [] : [name, ALWAYS_SELECTED]
   const args = [
     '--test',
-    '--import=tsx',
+    `--import=${import.meta.resolve('../../source/build/load-jsx.ts')}`,
     `--test-concurrency=${phase.processes}`,
     `--test-reporter=${import.meta.resolve('./reporter.ts')}`,
     // Node also matches a name after the names of all its suites. The first two suites have the name of the file.

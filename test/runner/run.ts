@@ -26,7 +26,7 @@ const MAX_SEED = 999_999_999
 /*
  * With `SWARMTOP_LAB=required`, a run fails if this machine cannot start one of its files.
  *
- * Node runs this file as it is, so it may only import files from which Node can strip the types.
+ * Node runs this file without the hook for JSX, so it may import no `.tsx` file.
  */
 process.chdir(join(import.meta.dirname, '../..'))
 settleEnvironment()
@@ -111,8 +111,6 @@ function settleEnvironment(): void {
   if (tmpdir().length > 20) process.env.TMPDIR = realpathSync('/tmp')
   // Some files set this zone for their whole process. No result may depend on the other files of a process.
   process.env.TZ = 'UTC'
-  // tsx applies the setting for JSX only to the files that its configuration includes.
-  process.env.TSX_TSCONFIG_PATH = join(import.meta.dirname, '../tsconfig.json')
   process.env.SWARMTOP_COMPILE_CACHE = join(process.cwd(), 'node_modules/.cache/swarmtop')
 }
 

@@ -444,7 +444,7 @@ const ENTER_NETWORK = `
 
 /** Starts a client with the setting of each row, one after the other: requests do not say which client sent them. */
 async function reachAll(cli: DockerCli | null): Promise<readonly Reached[]> {
-  const program = [process.execPath, '--import', 'tsx', join(import.meta.dirname, 'reach-engine.ts')]
+  const program = [process.execPath, join(import.meta.dirname, 'reach-engine.ts')]
   const inside = spawn('unshare', [...ALONE, 'sh', '-c', ENTER_NETWORK, 'sh', ...program], {
     stdio: ['pipe', 'pipe', 'inherit'],
     // Node reads this variable once for all rows, docker for each.

@@ -30,11 +30,10 @@ test('a program that has drawn charts has written nothing, and ends by itself', 
     const charts = await import('./source/dashboard/components/chart/blessed-charts.ts')
     const { drawEveryChart } = await import('./test/end-to-end/long-runs/draw-charts.ts')
     drawEveryChart(charts, 60, 10)`
-  const { stdout, stderr } = await promisify(execFile)(
-    process.execPath,
-    ['--import', 'tsx', '--input-type=module', '--eval', script],
-    { cwd: new URL('../../..', import.meta.url), timeout: 60_000 },
-  )
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', script], {
+    cwd: new URL('../../..', import.meta.url),
+    timeout: 60_000,
+  })
   assert.deepEqual({ stdout, stderr }, { stdout: '', stderr: '' })
 })
 

@@ -40,7 +40,13 @@ async function recordAndKill(
 ): Promise<ReadonlyMap<number, number>> {
   const child = spawn(
     process.execPath,
-    ['--import', 'tsx', join(import.meta.dirname, 'record-until-killed.ts'), String(first), ...files],
+    [
+      '--import',
+      './source/build/load-jsx.ts',
+      join(import.meta.dirname, 'record-until-killed.ts'),
+      String(first),
+      ...files,
+    ],
     { stdio: ['ignore', 'pipe', 'inherit'] },
   )
   const said = new Map<number, number>()

@@ -95,7 +95,7 @@ test('a simulation that needs more open files than the limit is refused in one s
     const paths = Array.from({ length: 301 }, (_, index) => '${directory}/m' + index)
     await UNIX_SOCKETS.prepare('${directory}', paths).catch(error => console.log(error.message))`
   const command = 'ulimit -n 256; exec "$@"'
-  const node = [process.execPath, '--import', 'tsx', '--input-type=module', '-e', script]
+  const node = [process.execPath, '--input-type=module', '-e', script]
   assert.equal(
     execFileSync('sh', ['-c', command, 'sh', ...node], { encoding: 'utf8' }),
     '300 machines need 401 open files, but the limit is 256: raise it (ulimit -Hn shows it), or simulate fewer machines\n',
