@@ -28,8 +28,6 @@ export const EXIT_SIGABRT = 134
 export const EXIT_SIGKILL = 137
 export const EXIT_SIGTERM = 143
 
-export const exitCodeOfSignal = (signalNumber: number): number => 128 + signalNumber
-
 /* From other programs. */
 
 /** An error of ssh itself, such as a failed connection. */

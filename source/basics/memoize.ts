@@ -1,3 +1,4 @@
+import QuickLRU from 'quick-lru'
 import { isSameData } from './objects.ts'
 
 /**
@@ -17,16 +18,10 @@ export function memoizePair<A extends object, B extends object, V>(
   return (one, other) => byOne(one)(other)
 }
 
-/** Like `memoize`, for short texts of which few are different. A full cache starts again. */
+/** Like `memoize`, for short texts of which few are different. Only the recently used ones stay. */
 export function memoizeText<V>(compute: (text: string) => V): (text: string) => V {
-  const kept = new Map<string, V>()
-  return text => {
-    if (!kept.has(text)) {
-      if (kept.size >= MAX_TEXTS) kept.clear()
-      kept.set(text, compute(text))
-    }
-    return kept.get(text) as V
-  }
+  const kept = new QuickLRU<string, V>({ maxSize: MAX_TEXTS })
+  return text => kept.getOrInsertComputed(text, compute)
 }
 
 const MAX_TEXTS = 500

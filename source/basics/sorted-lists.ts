@@ -139,9 +139,7 @@ export function updateGroups<Item>(
   const changesByKey = new Map<string, ItemChange<Item>[]>()
   const add = (change: ItemChange<Item>) => {
     const key = keyOf(changedItem(change))
-    const others = changesByKey.get(key)
-    if (others === undefined) changesByKey.set(key, [change])
-    else others.push(change)
+    changesByKey.getOrInsert(key, []).push(change)
   }
   for (const change of changes) {
     if (change.before === null || change.after === null || keyOf(change.before) === keyOf(change.after)) add(change)

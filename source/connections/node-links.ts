@@ -62,9 +62,7 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
   let isClosed = false
 
   function loginsOf({ user }: SshEndpoint): NodeLogins {
-    const logins = loginsByUser.get(user) ?? new NodeLogins()
-    loginsByUser.set(user, logins)
-    return logins
+    return loginsByUser.getOrInsertComputed(user, () => new NodeLogins())
   }
 
   async function findRoute({ host, node, isSimulated }: NodeTarget): Promise<NodeResult<NodeRoute>> {

@@ -68,9 +68,10 @@ export function openEngine(
   const registryAgents = new Map<string, EngineAgent>()
   const openRegistryClient = (credentials: string): EngineClient => {
     const headers = { ...endpoint.headers, ...(credentials !== '' && { 'X-Registry-Auth': credentials }) }
-    const agent =
-      registryAgents.get(credentials) ?? new EngineAgent({ ...endpoint, headers }, { keepAlive: true }, connect, logins)
-    registryAgents.set(credentials, agent)
+    const agent = registryAgents.getOrInsertComputed(
+      credentials,
+      () => new EngineAgent({ ...endpoint, headers }, { keepAlive: true }, connect, logins),
+    )
     return negotiation.addVersionTo(createEngineClient(endpoint, agent))
   }
   const events = new EventInbox()

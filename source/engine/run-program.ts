@@ -1,10 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { accessSync, closeSync, constants, statSync } from 'node:fs'
-import { constants as system } from 'node:os'
 import { delimiter, resolve } from 'node:path'
 import timers from 'node:timers/promises'
+import { convertProcessSignalToExitCode } from 'node:util'
 import { SYSTEM_CLOCK } from '../basics/clock.ts'
-import { exitCodeOfSignal } from '../basics/exit-codes.ts'
 import { LIMITS, type Limit } from '../basics/limits.ts'
 import { SECOND_MS } from '../basics/time-units.ts'
 import { type OutputPipe, OutputTail, openOutputPipe } from './program-output.ts'
@@ -84,13 +83,13 @@ function startProgram(
 async function superviseGroup(child: ChildProcess, stopped: AbortSignal, isOwned: boolean): Promise<number> {
   const { promise: exited, resolve, reject } = Promise.withResolvers<number>()
   child.once('error', reject)
-  child.once('exit', (code, name) => resolve(code ?? exitCodeOfSignal(name === null ? 0 : system.signals[name])))
+  child.once('exit', (code, name) => resolve(code ?? convertProcessSignalToExitCode(name as NodeJS.Signals)))
   const kill = () => signalGroup(child, 'SIGKILL')
   let timer: NodeJS.Timeout | undefined
   // A process that waits for a dead disk does not even end after SIGKILL, so nothing waits for that.
   const stop = () => {
     signalGroup(child, 'SIGTERM')
-    timer = setTimeout(resolve, LIMITS.stopGraceMs, exitCodeOfSignal(system.signals.SIGKILL))
+    timer = setTimeout(resolve, LIMITS.stopGraceMs, convertProcessSignalToExitCode('SIGKILL'))
   }
   if (isOwned) process.prependOnceListener('exit', kill)
   else child.unref()

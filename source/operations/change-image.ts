@@ -15,6 +15,7 @@ import {
   repositoryOf,
 } from '../swarm/rules/images.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
+import { wasRolledBack } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { resolvedImageOf, setImage, toImageArguments, UNRESOLVED, type WithImage } from './changes/image-resolution.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
@@ -160,7 +161,7 @@ function formatFailureAction({ settings }: Service): string {
 
 /** An automatic rollback restores the old image. It is reported as a rollback, not as a change by someone else. */
 function followImage(operation: ChangeImage, entry: ClusterService, watch: WatchedOperation): Progress {
-  const isRolledBack = entry.service.update?.state.startsWith('rollback') ?? false
+  const isRolledBack = wasRolledBack(entry.service)
   const sent = resolvedImageOf(operation)
   // Engines before 17.06 add the digest themselves.
   const image = !isRolledBack && formatImage(entry.service.image) === sent ? entry.service.image : sent

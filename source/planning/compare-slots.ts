@@ -78,7 +78,7 @@ function groupLiveTasks(
     const task = tasks[id]
     if (task === undefined || !isLiveTask(task) || (isTerminalTask(task) && !hasFailedInCopy(swarm, task))) continue
     const key = slotKey(task)
-    if (keys.has(key)) slots.set(key, [...(slots.get(key) ?? []), task])
+    if (keys.has(key)) slots.getOrInsert(key, []).push(task)
   }
   return slots
 }

@@ -16,6 +16,7 @@ import type { ApiSecret } from '../swarm/api/secret.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { ApiTask } from '../swarm/api/task.ts'
 import { NOT_RECORDED } from '../swarm/masking/masking.ts'
+import { isRollbackState } from '../swarm/rules/update-states.ts'
 import { asCount, asLabels, asList, asObject, asText } from '../swarm/snapshot/read-field.ts'
 import { readClusterVolume } from '../swarm/snapshot/volume.ts'
 import type { ExistingIds, ReadingClock } from './initial-swarm.ts'
@@ -192,7 +193,7 @@ export function findMissingObjectId(error: string): string | null {
   return /unable to get (?:secret|config) from \w+ store: \w+ (\S+) not found$/.exec(error)?.[1] ?? null
 }
 
-const isRolledBack = ({ updateStatus }: StoredService): boolean => updateStatus?.state.startsWith('rollback') === true
+const isRolledBack = ({ updateStatus }: StoredService): boolean => isRollbackState(updateStatus?.state)
 
 type Reference = { readonly kind: keyof ExistingIds; readonly id: string; readonly name: string }
 

@@ -125,12 +125,7 @@ function createOriginFinder(service: StoredService): (task: ApiTask) => TaskOrig
   const { state } = service.updateStatus ?? {}
   const isUpdateUnfinished = state !== undefined && state !== 'completed' && state !== 'rollback_completed'
   const originsBySpec = new Map<string, TaskOrigin>()
-  return task => {
-    const text = JSON.stringify(task.Spec ?? {})
-    const origin = originsBySpec.get(text) ?? findOrigin(task)
-    originsBySpec.set(text, origin)
-    return origin
-  }
+  return task => originsBySpec.getOrInsertComputed(JSON.stringify(task.Spec ?? {}), () => findOrigin(task))
 
   function findOrigin({ Spec }: ApiTask): TaskOrigin {
     const spec = withoutRuntime(normaliseSpec({ TaskTemplate: asObject(Spec) }).TaskTemplate)

@@ -57,8 +57,7 @@ export function createReadingClock({ info, nodes, services, tasks }: ApiReading)
     epochMs: readingMs,
     at: text => {
       // Cached: a large swarm has tens of thousands of timestamps, and many are equal.
-      const time = parsedTimes.get(text) ?? parseTime(asText(text))
-      parsedTimes.set(text, time)
+      const time = parsedTimes.getOrInsertComputed(text, () => parseTime(asText(text)))
       return time === 0 ? 0 : time - readingMs
     },
   }

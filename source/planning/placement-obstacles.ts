@@ -16,8 +16,7 @@ export function createCauseFinder(swarm: Swarm, nameNode: NameNode): (task: Stor
   const causes = new Map<string, string | null>()
   return task => {
     const key = `${task.serviceId} ${task.nodeId} ${task.status.error}`
-    if (!causes.has(key)) causes.set(key, findCause(task, swarm, nameNode))
-    return causes.get(key) ?? null
+    return causes.getOrInsertComputed(key, () => findCause(task, swarm, nameNode))
   }
 }
 

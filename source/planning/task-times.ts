@@ -158,8 +158,7 @@ function measureSlowdowns(tasks: readonly StoredTask[]): (task: StoredTask) => n
   const batchSizes = new Map<string, Map<number, number>>()
   const batchOf = ({ createdAt }: StoredTask) => Math.round(createdAt / BATCH_MS)
   for (const task of tasks) {
-    const sizesOnNode = batchSizes.get(task.nodeId) ?? new Map<number, number>()
-    batchSizes.set(task.nodeId, sizesOnNode)
+    const sizesOnNode = batchSizes.getOrInsert(task.nodeId, new Map())
     sizesOnNode.set(batchOf(task), (sizesOnNode.get(batchOf(task)) ?? 0) + 1)
   }
   return task => Math.max(1, (batchSizes.get(task.nodeId)?.get(batchOf(task)) ?? 1) / PARALLEL_STARTS)

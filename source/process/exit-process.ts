@@ -1,5 +1,4 @@
-import { constants } from 'node:os'
-import { exitCodeOfSignal } from '../basics/exit-codes.ts'
+import { convertProcessSignalToExitCode } from 'node:util'
 
 export const EXIT_SIGNALS = ['SIGTERM', 'SIGHUP', 'SIGINT'] as const
 
@@ -11,7 +10,7 @@ export function exitOnSignals(): () => void {
   const exit = (signal: NodeJS.Signals) => {
     // Added last, so that it runs after the other `exit` listeners.
     if (hasBusyThread()) process.once('exit', () => exitBySignal(signal))
-    process.exit(exitCodeOfSignal(constants.signals[signal]))
+    process.exit(convertProcessSignalToExitCode(signal))
   }
   for (const signal of EXIT_SIGNALS) process.on(signal, exit)
   return () => {

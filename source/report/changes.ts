@@ -3,7 +3,7 @@ import { formatCount } from '../basics/text.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import { formatUpdateState } from '../swarm/cluster/docker-format.ts'
 import { explainUpdateChange } from '../swarm/cluster/update-progress.ts'
-import { isPausedState, type UpdateState } from '../swarm/rules/update-states.ts'
+import { isPausedState, isRollbackState, type UpdateState } from '../swarm/rules/update-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
 import type { ReportFacts, SwarmChange, UpdateProgress } from './facts.ts'
@@ -63,14 +63,14 @@ function hasEnded({ steps, replaced }: TrackedUpdate): boolean {
 function findReplacement(before: Service, after: Service | undefined): 'change' | 'removal' | null {
   if (before.update?.state !== 'updating') return null
   if (after === undefined) return 'removal'
-  const isSame = after.update?.startedAt === before.update.startedAt || after.update?.state.startsWith('rollback')
+  const isSame = after.update?.startedAt === before.update.startedAt || isRollbackState(after.update?.state)
   return isSame ? null : 'change'
 }
 
 /** Whether Swarm paused the update or rolled it back. A rollback that a user requested is not a failure. */
 export function hasUpdateFailed({ steps }: UpdateProgress): boolean {
   const isRequested = steps.some(({ message }) => message === REQUESTED_ROLLBACK)
-  return steps.some(({ to }) => isPausedState(to) || (to.startsWith('rollback') && !isRequested))
+  return steps.some(({ to }) => isPausedState(to) || (isRollbackState(to) && !isRequested))
 }
 
 /** Source: moby/swarmkit manager/controlapi/service.go (UpdateService) */

@@ -98,11 +98,7 @@ function markRestarts(failures: readonly Failure[]): void {
 }
 
 function addOpenFailure(open: Map<string, Map<string, Failure[]>>, failure: Failure): void {
-  const slots = open.get(failure.serviceId) ?? new Map<string, Failure[]>()
-  const ofSlot = slots.get(failure.slotKey) ?? []
-  ofSlot.push(failure)
-  slots.set(failure.slotKey, ofSlot)
-  open.set(failure.serviceId, slots)
+  open.getOrInsert(failure.serviceId, new Map()).getOrInsert(failure.slotKey, []).push(failure)
 }
 
 /** Finds the tasks that failed between two readings. Tasks of removed services are left out. */

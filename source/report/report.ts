@@ -103,8 +103,7 @@ function trackSwarms() {
   let hasState = false
   return {
     add: withTimeAndSwarm((line, at, id) => {
-      const tracker = trackers.get(id) ?? trackSwarm()
-      trackers.set(id, tracker)
+      const tracker = trackers.getOrInsertComputed(id, trackSwarm)
       tracker.add(line, at)
       clockHistory.add(line, at)
       if (line.kind === 'full') hasState = true
@@ -147,8 +146,7 @@ export function withTimeAndSwarm(
   let id = ''
   return line => {
     if (line.kind === 'header') id = identifySwarm(line)
-    const clock = clocks.get(id) ?? { lastLineAt: Number.NEGATIVE_INFINITY, setBackMs: 0 }
-    clocks.set(id, clock)
+    const clock = clocks.getOrInsert(id, { lastLineAt: Number.NEGATIVE_INFINITY, setBackMs: 0 })
     clock.setBackMs += clockSetBackMs(clock.lastLineAt, line.at)
     clock.lastLineAt = line.at
     onLine(line, line.at + clock.setBackMs, id)

@@ -42,8 +42,8 @@ export function trackShortages() {
       for (const entry of after.services) {
         const { id, name } = entry.service
         const hasRun = reading.readAt === null && hasServiceRun(entry)
-        const history = histories.get(id) ?? { name, reached: hasRun ? entry.desired : 0, current: null, all: [] }
-        histories.set(id, history)
+        const reached = hasRun ? entry.desired : 0
+        const history = histories.getOrInsert(id, { name, reached, current: null, all: [] })
         history.name = name
         history.reached = Math.min(entry.desired, Math.max(history.reached, entry.running))
         const isShort = entry.isBelowTarget && (entry.running < history.reached || hasFailedStart(entry, after))

@@ -315,8 +315,7 @@ export function createPerform(
 
   /** A reading and the pings that check on it have the same request ID, and are aborted together. */
   async function runAbortable(requestId: number, call: (signal: AbortSignal) => Promise<void>): Promise<void> {
-    const controller = pendingCalls.get(requestId) ?? new AbortController()
-    pendingCalls.set(requestId, controller)
+    const controller = pendingCalls.getOrInsertComputed(requestId, () => new AbortController())
     await call(controller.signal)
   }
 

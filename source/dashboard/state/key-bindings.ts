@@ -41,7 +41,7 @@ export function findKeyBinding(
 
 /** Memoized, because the key bar looks up the key of every action for each frame. */
 const bindingsByKey = memoize((bindings: readonly KeyBinding[]): ReadonlyMap<string, readonly KeyBinding[]> => {
-  const byKey = new Map<string, readonly KeyBinding[]>()
-  for (const binding of bindings) for (const key of binding.keys) byKey.set(key, [...(byKey.get(key) ?? []), binding])
+  const byKey = new Map<string, KeyBinding[]>()
+  for (const binding of bindings) for (const key of binding.keys) byKey.getOrInsert(key, []).push(binding)
   return byKey
 })

@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { constants } from 'node:os'
-import { EXIT_OK, EXIT_SSH_FAILED, exitCodeOfSignal } from '../../basics/exit-codes.ts'
+import { convertProcessSignalToExitCode } from 'node:util'
+import { EXIT_OK, EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 import type { Exec } from '../../engine/nodes/exec.ts'
 import { stopProcess, TOOL_OPTIONS } from '../../engine/stop-process.ts'
@@ -40,7 +40,7 @@ async function runSsh([program = '', ...words]: readonly string[], signal: Abort
   killOnExit(ssh)
   signal.addEventListener('abort', () => stopProcess(ssh))
   const [code, name] = (await once(ssh, 'exit')) as [number | null, NodeJS.Signals | null]
-  if (name !== null) return exitCodeOfSignal(constants.signals[name])
+  if (name !== null) return convertProcessSignalToExitCode(name)
   return code === EXIT_SSH_FAILED ? null : code
 }
 

@@ -150,12 +150,7 @@ const widthCache = new Map<number, 0 | 1 | 2>()
 
 function measureCharacter(code: number): 0 | 1 | 2 {
   if (code >= 0x20 && code < 0x7f) return 1
-  let width = widthCache.get(code)
-  if (width === undefined) {
-    width = stringWidth(String.fromCodePoint(code)) as 0 | 1 | 2
-    widthCache.set(code, width)
-  }
-  return width
+  return widthCache.getOrInsertComputed(code, () => stringWidth(String.fromCodePoint(code)) as 0 | 1 | 2)
 }
 
 type CharacterProperties = { readonly width: number; readonly isJoined: boolean; readonly isJoining: boolean }

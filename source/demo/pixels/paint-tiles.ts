@@ -59,25 +59,19 @@ function createPalette(tiles: readonly Tile[], fullInk: number): Palette {
   const colours: (readonly number[])[] = [...EMPTY_BITMAP.palette]
   const indexByColour = new Map<string, number>()
   const shadesByPair = new Map<string, Uint8Array>()
-  const findIndex = (colour: string): number => {
-    const index =
-      indexByColour.get(colour) ??
-      (colours.length < MAX_COLOURS ? colours.push(parseHex(colour)) - 1 : findNearest(colours, parseHex(colour)))
-    indexByColour.set(colour, index)
-    return index
-  }
+  const findIndex = (colour: string): number =>
+    indexByColour.getOrInsertComputed(colour, () =>
+      colours.length < MAX_COLOURS ? colours.push(parseHex(colour)) - 1 : findNearest(colours, parseHex(colour)),
+    )
   const pure = listPureColours(tiles)
   if (pure.length >= MAX_COLOURS) colours.push(...COLOUR_GRID)
   for (const colour of pure) findIndex(colour)
   return {
     colours,
-    findShades: (ink, paper) => {
-      const shades =
-        shadesByPair.get(ink + paper) ??
-        Uint8Array.from({ length: fullInk + 1 }, (_, share) => findIndex(mixColours(paper, ink, share / fullInk)))
-      shadesByPair.set(ink + paper, shades)
-      return shades
-    },
+    findShades: (ink, paper) =>
+      shadesByPair.getOrInsertComputed(ink + paper, () =>
+        Uint8Array.from({ length: fullInk + 1 }, (_, share) => findIndex(mixColours(paper, ink, share / fullInk))),
+      ),
   }
 }
 

@@ -1,3 +1,4 @@
+import QuickLRU from 'quick-lru'
 import { cutToWidth, splitGraphemes, takeCells, textWidth } from '../../basics/cells.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 import { EMPTY_CELL, type ScreenCell, type ScreenRow } from '../cast/headless-screen.ts'
@@ -22,8 +23,8 @@ export class WindowPainter {
   readonly #window: WindowColours
   readonly #font: FallbackFont | undefined
   readonly #onMissingCharacter: (character: string) => void
-  readonly #glyphs = new Map<string, Glyph>()
-  readonly #colours = new Map<string, CellColours>()
+  readonly #glyphs = new QuickLRU<string, Glyph>({ maxSize: MAX_CACHED })
+  readonly #colours = new QuickLRU<string, CellColours>({ maxSize: MAX_CACHED })
   #painted: readonly ScreenRow[] | null = null
 
   constructor(layout: PictureLayout, title: string, { window, font, onMissingCharacter }: PaintOptions) {
@@ -62,14 +63,14 @@ export class WindowPainter {
 
   #findGlyph(cell: ScreenCell): Glyph {
     const key = [cell.width, cell.isBold, cell.isItalic, cell.isUnderlined, cell.text].join()
-    const glyph = findCached(this.#glyphs, key, () => drawGlyph(cell, this.#layout.cell, this.#font))
+    const glyph = this.#glyphs.getOrInsertComputed(key, () => drawGlyph(cell, this.#layout.cell, this.#font))
     if (glyph.isMissing) this.#onMissingCharacter(cell.text)
     return glyph
   }
 
   #findColours(cell: ScreenCell): CellColours {
     const key = [cell.colour, cell.background, cell.isInverse, cell.isDim, cell.text].join()
-    return findCached(this.#colours, key, () => getCellColours(cell, this.#window))
+    return this.#colours.getOrInsertComputed(key, () => getCellColours(cell, this.#window))
   }
 
   /** The corners are square: a GIF has no partly transparent pixels for round ones. */
@@ -113,14 +114,5 @@ function findVisibleCell(cells: ScreenRow | undefined, column: number, columns: 
   return isWhole ? cell : EMPTY_CELL
 }
 
-/** A cast can have millions of colours and of combined characters, so a full cache starts again. */
-function findCached<Value>(cache: Map<string, Value>, key: string, compute: () => Value): Value {
-  const cached = cache.get(key)
-  if (cached !== undefined) return cached
-  if (cache.size >= MAX_CACHED) cache.clear()
-  const value = compute()
-  cache.set(key, value)
-  return value
-}
-
+/** A cast can have millions of colours and of combined characters. */
 const MAX_CACHED = 10_000

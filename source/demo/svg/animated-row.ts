@@ -33,8 +33,7 @@ function animateRow(rowInFrames: readonly RowInFrame[], drawRow: DrawRow): Anima
   const variantByRow = new Map<ScreenRow, number>()
   const timeline: { at: number; variant: number }[] = []
   for (const { at, row } of rowInFrames) {
-    const variant = variantByRow.get(row) ?? variantByRow.size
-    variantByRow.set(row, variant)
+    const variant = variantByRow.getOrInsert(row, variantByRow.size)
     if (timeline.at(-1)?.variant !== variant) timeline.push({ at, variant })
   }
   const groups = groupPieces([...variantByRow.keys()].map(row => drawRow(row)))
@@ -58,18 +57,12 @@ type Group = { readonly layer: RowPiece['layer']; readonly variants: readonly nu
 function groupPieces(piecesByVariant: readonly (readonly RowPiece[])[]): readonly Group[] {
   const uses = new Map<string, { readonly piece: RowPiece; readonly variants: number[] }>()
   for (const [variant, pieces] of piecesByVariant.entries()) {
-    for (const piece of pieces) {
-      const use = uses.get(piece.markup)
-      if (use === undefined) uses.set(piece.markup, { piece, variants: [variant] })
-      else use.variants.push(variant)
-    }
+    for (const piece of pieces) uses.getOrInsert(piece.markup, { piece, variants: [] }).variants.push(variant)
   }
   const groups = new Map<string, Group>()
   for (const { piece, variants: usedIn } of uses.values()) {
     const key = `${piece.layer} ${usedIn}`
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, { layer: piece.layer, variants: usedIn, pieces: [piece.markup] })
-    else group.pieces.push(piece.markup)
+    groups.getOrInsert(key, { layer: piece.layer, variants: usedIn, pieces: [] }).pieces.push(piece.markup)
   }
   return [...groups.values()]
 }

@@ -38,11 +38,7 @@ export class ShortNames {
   readonly #names = new Map<string, string>()
 
   assign(text: string): string {
-    const existing = this.#names.get(text)
-    if (existing !== undefined) return existing
-    const name = createName(this.#names.size)
-    this.#names.set(text, name)
-    return name
+    return this.#names.getOrInsertComputed(text, () => createName(this.#names.size))
   }
 
   /** Returns `null` if the text has no name. */

@@ -1,3 +1,4 @@
+import type { Labels } from '../../swarm/api/field.ts'
 import type { NodeHealth } from '../../swarm/nodes/health.ts'
 import { findUnusedImages, mayBeLocal, type NodeImage, summarizeImages } from '../../swarm/nodes/unused-images.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
@@ -35,7 +36,7 @@ type ListedContainer = {
   readonly Names?: readonly string[]
   readonly ImageID?: string
   readonly State?: string
-  readonly Labels?: Readonly<Record<string, string>>
+  readonly Labels?: Labels
 }
 
 const nameOtherContainers = (containers: readonly ListedContainer[]): readonly string[] =>

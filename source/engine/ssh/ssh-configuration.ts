@@ -12,9 +12,8 @@ export async function readSshConfiguration(endpoint: SshEndpoint): Promise<SshCo
 }
 
 function parseConfiguration(output: string): SshConfiguration {
-  const values = new Map<string, readonly string[]>()
-  for (const [, name = '', value = ''] of output.matchAll(/^(\w+) (.+)$/gm))
-    values.set(name, [...(values.get(name) ?? []), value])
+  const values = new Map<string, string[]>()
+  for (const [, name = '', value = ''] of output.matchAll(/^(\w+) (.+)$/gm)) values.getOrInsert(name, []).push(value)
   return Object.fromEntries(values)
 }
 

@@ -1,7 +1,7 @@
 import { type ChildProcessByStdio, execFile, spawn } from 'node:child_process'
-import { constants } from 'node:os'
 import { Duplex, type Readable, type Writable } from 'node:stream'
-import { EXIT_SSH_FAILED, exitCodeOfSignal } from '../../basics/exit-codes.ts'
+import { convertProcessSignalToExitCode } from 'node:util'
+import { EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { hasLostMaster, type SshFailure } from '../../swarm/connection/explain-ssh.ts'
 import { releaseProcess, stopProcess, TOOL_OPTIONS } from '../stop-process.ts'
@@ -113,7 +113,7 @@ export class SshConnection extends Duplex {
 
   /** After ssh has exited, the pipe may still contain the end of an answer that the caller reads slowly. */
   #finish({ stdout }: Ssh, code: number | null, signal: NodeJS.Signals | null): void {
-    const exitCode = signal === null ? code : exitCodeOfSignal(constants.signals[signal])
+    const exitCode = signal === null ? code : convertProcessSignalToExitCode(signal)
     if (code !== 0) this.destroy(this.#createError(exitCode))
     else if (stdout.closed) this.push(null)
     else stdout.once('close', () => this.push(null))

@@ -1,11 +1,10 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { getField } from '../../basics/objects.ts'
 import type { ShellWord } from '../../basics/shell-command.ts'
+import type { Labels } from '../../swarm/api/field.ts'
 import { hasSecretPart, maskSetting } from '../../swarm/masking/mask-text.ts'
 import { type Consequence, effect } from '../consequences/consequence.ts'
 import type { LabelChange } from '../progress/recorded-values.ts'
-
-type Labels = Readonly<Record<string, string>>
 
 /**
  * Returns the reason why the labels of `owner` need no change or can't be changed, or `null`.

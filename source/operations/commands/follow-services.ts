@@ -9,6 +9,7 @@ import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-prog
 import { hasFailed } from '../../swarm/life/outcome.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { isLive } from '../../swarm/rules/task-states.ts'
+import { isRollbackState } from '../../swarm/rules/update-states.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
 import { type Service, stackOf } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -114,7 +115,7 @@ function findStoppedUpdate(entry: ClusterService, before: Cluster, after: Cluste
   const { state } = service.update ?? {}
   if (state === undefined || service.version === findOld(service, before)?.version) return null
   // Swarm's own rollback drops the previous spec. A requested one keeps it.
-  const isRolledBack = state.startsWith('rollback') && service.specs.previous == null
+  const isRolledBack = isRollbackState(state) && service.specs.previous == null
   return isRolledBack || (state.endsWith('paused') && !mayPauseBeHarmless(entry, after))
     ? { kind: 'update-stopped', service: service.name, stop: findUpdateStop(entry, after) }
     : null
@@ -133,7 +134,7 @@ function createNewTaskCheck({ service }: ClusterService, before: Cluster): (task
   const old = before.serviceById.get(service.id)
   const oldIds = new Set(old?.slots.flatMap(({ tasks }) => tasks.map(({ id }) => id)))
   const { state, startedAt } = service.update ?? {}
-  const isOwnUpdate = state?.startsWith('rollback') === false && startedAt !== old?.service.update?.startedAt
+  const isOwnUpdate = state !== undefined && !isRollbackState(state) && startedAt !== old?.service.update?.startedAt
   const since = isOwnUpdate ? (startedAt ?? 0) : 0
   return task => !oldIds.has(task.id) && task.createdAt >= since
 }

@@ -5,7 +5,7 @@ import { formatImage } from '../../swarm/cluster/docker-format.ts'
 import { findRollbackTarget } from '../../swarm/cluster/earlier-versions.ts'
 import { isUpdateFailing, judgePausedUpdate } from '../../swarm/cluster/update-condition.ts'
 import { countOldTasks, explainStoppedUpdate } from '../../swarm/cluster/update-progress.ts'
-import { isPausedState } from '../../swarm/rules/update-states.ts'
+import { isPausedState, isRollbackState } from '../../swarm/rules/update-states.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 
 /** The risks of every `docker service update`, whatever it changes. */
@@ -29,7 +29,7 @@ export function explainRunningUpdate(
 ): readonly Risk[] {
   const { name, update } = entry.service
   if (update === null) return []
-  const noun = update.state.startsWith('rollback') ? 'rollback' : 'update'
+  const noun = isRollbackState(update.state) ? 'rollback' : 'update'
   switch (update.state) {
     case 'updating':
     case 'rollback_started': {

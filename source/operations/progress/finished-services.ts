@@ -8,6 +8,7 @@ import { type Demand, estimateRestartMs, hasCondition, type SlotCondition } from
 import { NEW_LOOP_CRASHES, SLOT_PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
+import { wasRolledBack } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { isReadingFinal } from './follow-update.ts'
@@ -132,7 +133,7 @@ export function checkKeptTasks(finished: FinishedService, cluster: Cluster): Kep
   const entry = cluster.serviceById.get(id)
   if (entry === undefined || tasksBefore === null || tasksBefore.working === 0) return { kind: 'kept' }
   const { service } = entry
-  const isRolledBack = service.update?.state.startsWith('rollback') === true
+  const isRolledBack = wasRolledBack(service)
   const isChangedByOthers = service.template.version !== version && !isRolledBack
   if (isChangedByOthers) return { kind: 'kept' }
   if (isUpdateRunning(service) && findOverdueTask(entry, cluster) === null) return { kind: 'open' }

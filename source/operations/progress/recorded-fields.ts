@@ -1,4 +1,5 @@
 import type { NameCount } from '../../basics/name-lists.ts'
+import type { Labels } from '../../swarm/api/field.ts'
 import type { UpdateStop } from '../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { NodeImage } from '../../swarm/nodes/unused-images.ts'
@@ -52,7 +53,7 @@ export type RecordedTypes = {
   availability: NodeAvailability
   role: NodeRole
   /** Values by the name of the label. */
-  labels: Readonly<Record<string, string>>
+  labels: Labels
   'label-names': readonly string[]
   /** May be left out. */
   'label-change': LabelChange

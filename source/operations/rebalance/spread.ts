@@ -201,15 +201,12 @@ const claimsOf = (service: Service): TaskClaims => ({
 
 /** Returns the nodes that could run the service if they had room. Cached for services with the same requirements. */
 export function findNodesForService(service: Service, cluster: Cluster): readonly ClusterNode[] {
-  const cached = nodesByRequirements(cluster)
   const needs = keepFixedNeeds(readTaskNeeds(service, null, cluster))
   const key = JSON.stringify([needs.constraints, needs.platforms, needs.plugins])
-  const found = cached.get(key)
-  if (found !== undefined) return found
-  const { findObstacle } = preparePipeline(needs, viewCluster(cluster))
-  const nodes = cluster.nodes.filter(node => findObstacle(node) === null)
-  cached.set(key, nodes)
-  return nodes
+  return nodesByRequirements(cluster).getOrInsertComputed(key, () => {
+    const { findObstacle } = preparePipeline(needs, viewCluster(cluster))
+    return cluster.nodes.filter(node => findObstacle(node) === null)
+  })
 }
 
 const nodesByRequirements = memoize((_: Cluster) => new Map<string, readonly ClusterNode[]>())

@@ -132,13 +132,11 @@ const BLOCKING_WARNINGS: readonly RiskKind[] = [
 function findChangeRisks(changes: readonly Change[], cluster: Cluster): readonly Risk[] {
   const key = JSON.stringify(changes)
   const cache = riskCacheOf(cluster)
-  const risks =
-    cache.get(key) ??
+  return cache.getOrInsertComputed(key, () =>
     [...findRisks(changes, cluster), ...guessImageRisks(changes, cluster)].filter(
       ({ kind, isOngoing, assumesShutdown }) => !isOngoing && !assumesShutdown && !EVIDENT_KINDS.includes(kind),
-    )
-  cache.set(key, risks)
-  return risks
+    ),
+  )
 }
 
 /** A cache for each reading: thousands of slots can have the same remedy, and a screen asks for it in each frame. */

@@ -1,6 +1,7 @@
 import { formatMemory } from '../../basics/amounts.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { formatCount } from '../../basics/text.ts'
+import type { Labels } from '../../swarm/api/field.ts'
 import {
   CONTENT_LIMIT_BYTES,
   isValidSecretName,
@@ -21,7 +22,7 @@ import { findDamagedBlock } from './certificate-formats.ts'
 export type CreateSecret<Kind extends SecretKind = SecretKind> = {
   readonly kind: `create-${Kind}`
   readonly name: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   /** Whether Swarm fills in the content as a Go template. */
   readonly isTemplate: boolean
   /** Left out in the journal and in recordings. */

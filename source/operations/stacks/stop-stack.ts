@@ -1,4 +1,5 @@
 import { formatCount } from '../../basics/text.ts'
+import type { Labels } from '../../swarm/api/field.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { listSolePorts } from '../../swarm/cluster/node-bindings.ts'
@@ -60,8 +61,6 @@ function findReasonToLeave({ service, kind, idle, desired }: ClusterService): st
   if (service.mode.kind === 'global') return 'global'
   return kind === 'one-shot' && desired > 0 && idle >= desired ? 'completed' : ''
 }
-
-type Labels = Readonly<Record<string, string>>
 
 /** The number of an earlier stop stays. */
 const keepReplicas = (replicas: number, labels: Labels): Labels => ({

@@ -1,9 +1,8 @@
+import type { Labels } from '../../swarm/api/field.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { hasSecretPart } from '../../swarm/masking/mask-text.ts'
 import type { LabelChange } from '../progress/recorded-values.ts'
 import { acceptValue, type Parsed, rejectValue, type TypedValue } from './typed-value.ts'
-
-type Labels = Readonly<Record<string, string>>
 
 /** A change of labels as a typed value. `listAll`: all nodes or all services, whose labels are offered too. */
 export function createLabelValue<Subject>(

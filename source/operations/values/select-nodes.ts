@@ -1,6 +1,7 @@
 import { listNames } from '../../basics/name-lists.ts'
 import { getField } from '../../basics/objects.ts'
 import { suggestWord } from '../../basics/text.ts'
+import type { Labels } from '../../swarm/api/field.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { maskSetting } from '../../swarm/masking/mask-text.ts'
 
@@ -59,7 +60,7 @@ function findByStart(word: string, nodes: readonly ClusterNode[]): readonly Clus
 /** Also accepts the form of a constraint, `node.labels.zone==a`. As there, the case of the value is ignored. */
 function findLabelledNodes(word: string, cluster: Cluster): readonly ClusterNode[] | string {
   const [, owner, key = '', value = ''] = /^(?:(node|engine)\.labels\.)?([^=]*)==?(.*)$/s.exec(word) ?? []
-  const hasLabel = (labels: Readonly<Record<string, string>>): boolean =>
+  const hasLabel = (labels: Labels): boolean =>
     getField(labels, key.trim())?.toLowerCase() === value.trim().toLowerCase()
   const found = cluster.nodes.filter(
     ({ node }) => (owner !== 'engine' && hasLabel(node.labels)) || (owner !== 'node' && hasLabel(node.engineLabels)),

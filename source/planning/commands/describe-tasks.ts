@@ -4,6 +4,7 @@ import type { PlannedMove } from '../../operations/plan/plan.ts'
 import { readUpdateConfig } from '../../simulator/orchestrator/update-status.ts'
 import { isLiveTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
+import { isRollbackState } from '../../swarm/rules/update-states.ts'
 import { type SimulationRuns, sortNodes } from '../find-moves.ts'
 import { latestReplicaCount, measureShortage } from '../track-services.ts'
 import type { CommandRun } from './command-trial.ts'
@@ -30,7 +31,7 @@ export function describeTasks(
   if (slots.length === 0) return null
   const [run] = runs
   const histories = runs.flatMap(({ replicaHistories }) => replicaHistories.get(id) ?? [])
-  const isRollback = after?.updateStatus?.state.startsWith('rollback') === true
+  const isRollback = isRollbackState(after?.updateStatus?.state)
   return {
     slots,
     lowestRunning: Math.min(

@@ -106,8 +106,8 @@ function createNodeLoads(): NodeLoads {
     add: ({ serviceId, spec }, nodeIds) => {
       const load = loadOf(spec)
       for (const nodeId of nodeIds) {
-        const byService = loadsByNode.get(nodeId) ?? new Map<string, Load>()
-        loadsByNode.set(nodeId, byService.set(serviceId, addLoads(byService.get(serviceId) ?? NO_LOAD, load)))
+        const byService = loadsByNode.getOrInsert(nodeId, new Map())
+        byService.set(serviceId, addLoads(byService.get(serviceId) ?? NO_LOAD, load))
       }
     },
     sumOthers: (serviceId, nodeId) =>

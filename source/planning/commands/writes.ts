@@ -5,6 +5,7 @@ import { findConfig, findNetwork, findNode, findSecret, findService } from '../.
 import { deriveHexId, drawBelow, type RandomState, shuffle } from '../../simulator/state/random.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import { collectLocalNetworks, type World } from '../../simulator/state/world.ts'
+import type { Labels } from '../../swarm/api/field.ts'
 import { removeRpcPrefix } from '../../swarm/connection/engine-problem.ts'
 import { asLabels, asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
@@ -85,7 +86,7 @@ const replaceIds = (message: string, { services, networks }: Swarm): string =>
     .replace(/ \([0-9a-z]{25}\)/g, '')
     .replace(/\b[0-9a-z]{25}\b/g, id => services[id]?.spec.Name ?? networks[id]?.name ?? id)
 
-type SentSpec = { readonly Name?: string; readonly Labels?: Readonly<Record<string, string>> }
+type SentSpec = { readonly Name?: string; readonly Labels?: Labels }
 type FoundObject = { readonly id: string; readonly name: string; readonly version: number }
 
 function findObject(swarm: Swarm, kind: PlannedKind, idOrName: string): FoundObject | null {

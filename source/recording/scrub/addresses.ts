@@ -73,8 +73,7 @@ export function createAddressReplacer(): ReplaceAddress {
     for (let bit = 7; bit >= 0; bit--) {
       const prefix = `${block}.${third >> (bit + 1)}/${bit}`
       const value = (third >> bit) & 1
-      const flip = bitFlips.get(prefix) ?? value
-      bitFlips.set(prefix, flip)
+      const flip = bitFlips.getOrInsert(prefix, value)
       replaced |= (value ^ flip) << bit
     }
     return [...replaceBlock(block), replaced]
@@ -87,11 +86,8 @@ export function createAddressReplacer(): ReplaceAddress {
   }
 
   function numberHost(network: string, address: string): number {
-    const hostsInNetwork = hosts.get(network) ?? new Map<string, number>()
-    hosts.set(network, hostsInNetwork)
-    const host = hostsInNetwork.get(address) ?? hostsInNetwork.size + 1
-    hostsInNetwork.set(address, host)
-    return host
+    const hostsInNetwork = hosts.getOrInsert(network, new Map())
+    return hostsInNetwork.getOrInsert(address, hostsInNetwork.size + 1)
   }
 
   function replaceIpv6(address: string): string {

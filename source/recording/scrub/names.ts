@@ -58,8 +58,7 @@ export function createNameReplacer(): NameReplacer {
     replacePath: createPaths(),
     replaceOther: (prefix, text) => namesWithPrefix(prefix).replace(text),
     replaceValue: (prefix, text) => {
-      const valuesWithPrefix = values.get(prefix) ?? createCaseFoldedNames(prefix)
-      values.set(prefix, valuesWithPrefix)
+      const valuesWithPrefix = values.getOrInsertComputed(prefix, () => createCaseFoldedNames(prefix))
       return valuesWithPrefix.replace(text)
     },
     findName: text => findNode(text) ?? findServiceOrTask(text) ?? stacks.find(text),
@@ -67,9 +66,7 @@ export function createNameReplacer(): NameReplacer {
   }
 
   function namesWithPrefix(prefix: string): NumberedNames {
-    const names = others.get(prefix) ?? createNumberedNames(number => `${prefix}-${number}`)
-    others.set(prefix, names)
-    return names
+    return others.getOrInsertComputed(prefix, () => createNumberedNames(number => `${prefix}-${number}`))
   }
 
   /** Returns the stack with the longest name if several match. */
@@ -205,8 +202,7 @@ function createImages(): (image: string) => string {
 
   function replaceTag(name: string, tag: string): string {
     if (tag === 'latest') return tag
-    const tags = tagsByName.get(name) ?? createNumberedNames(number => `tag-${number}`)
-    tagsByName.set(name, tags)
+    const tags = tagsByName.getOrInsertComputed(name, () => createNumberedNames(number => `tag-${number}`))
     return tags.replace(tag)
   }
 }

@@ -35,9 +35,9 @@ export function createCaseFoldedNames(prefix: string): Pick<NumberedNames, 'repl
   const spellings = new Map<string, NumberedNames>()
   const spellingsOf = (name: string): NumberedNames => {
     const replacement = lowerCaseNames.replace(name.toLowerCase())
-    const found = spellings.get(replacement) ?? createNumberedNames(number => spell(replacement, number - 1))
-    spellings.set(replacement, found)
-    return found
+    return spellings.getOrInsertComputed(replacement, () =>
+      createNumberedNames(number => spell(replacement, number - 1)),
+    )
   }
   return {
     replace: name => (name === '' ? '' : spellingsOf(name).replace(name)),

@@ -108,9 +108,5 @@ const UNREADABLE = '-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n'
 /** All nodes of a swarm have the same certificate, and creating one takes a while. */
 function memoizeWithoutLimit(compute: (text: string) => string): (text: string) => string {
   const results = new Map<string, string>()
-  return text => {
-    const result = results.get(text) ?? compute(text)
-    results.set(text, result)
-    return result
-  }
+  return text => results.getOrInsertComputed(text, compute)
 }

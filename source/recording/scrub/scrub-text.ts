@@ -1,3 +1,4 @@
+import QuickLRU from 'quick-lru'
 import type { NameReplacer } from './names.ts'
 
 /** Replaces a text that can contain any information. */
@@ -12,26 +13,19 @@ export type ScrubText = (text: string) => string
  * text is such a sentence, the start is kept.
  */
 export function createTextScrubber(names: NameReplacer): ScrubText {
-  const replacedTexts = new Map<string, string>()
+  const replacedTexts = new QuickLRU<string, string>({ maxSize: MAX_CACHED_TEXTS })
   /** The sentences of the current text. It is split in many ways, and most of them contain the same sentences. */
   const replacedSentences = new Map<string, string | null>()
-  return text => {
-    if (text === '') return ''
-    const cached = replacedTexts.get(text)
-    if (cached !== undefined) return cached
+  return text => (text === '' ? '' : replacedTexts.getOrInsertComputed(text, replaceText))
+
+  function replaceText(text: string): string {
     replacedSentences.clear()
-    const replaced = replaceSentence(text) ?? replaceStart(text) ?? TEXT_LEFT_OUT
-    if (replacedTexts.size < MAX_CACHED_TEXTS) replacedTexts.set(text, replaced)
-    return replaced
+    return replaceSentence(text) ?? replaceStart(text) ?? TEXT_LEFT_OUT
   }
 
   function replaceSentence(text: string): string | null {
     if (text.length > MAX_SENTENCE_LENGTH) return null
-    const cached = replacedSentences.get(text)
-    if (cached !== undefined) return cached
-    const replaced = replaceWhole(text) ?? replaceParts(text)
-    replacedSentences.set(text, replaced)
-    return replaced
+    return replacedSentences.getOrInsertComputed(text, () => replaceWhole(text) ?? replaceParts(text))
   }
 
   function replaceWhole(text: string): string | null {

@@ -1,3 +1,4 @@
+import type { Labels } from '../../swarm/api/field.ts'
 import {
   CONTENT_LIMIT_BYTES,
   isSameSecretName,
@@ -16,7 +17,7 @@ import { findConfig, findSecret } from './find.ts'
 /** `data`: base64, or `null` if the request had no data. */
 export type SecretSpec = {
   readonly name: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   readonly data: string | null
   readonly driver: Driver | null
   readonly templating: Driver | null

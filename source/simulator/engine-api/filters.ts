@@ -1,3 +1,4 @@
+import type { Labels } from '../../swarm/api/field.ts'
 import { type Filters, hasLabel } from '../events/filters.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 
@@ -32,7 +33,7 @@ export function readBooleanFilter(filters: Filters, key: string): Answer<boolean
 }
 
 /** All labels must match. Source: moby/swarmkit manager/controlapi/common.go (filterMatchLabels) */
-export function matchesLabels(filters: Filters, key: string, labels: Readonly<Record<string, string>>): boolean {
+export function matchesLabels(filters: Filters, key: string, labels: Labels): boolean {
   return (filters[key] ?? []).every(label => label === '' || hasLabel(labels, label.replace(/=$/, '')))
 }
 

@@ -11,8 +11,7 @@ import { isVersionBelow } from '../state/engine-version.ts'
  * Source: moby/moby api/server/router/swarm/helpers.go (adjustForAPIVersion)
  */
 export function removeNewerSettings(spec: ApiServiceSpec, version: string): ApiServiceSpec {
-  const paths = newerPathsByVersion.get(version) ?? findNewerPaths(SERVICE_SPEC.fields, version)
-  newerPathsByVersion.set(version, paths)
+  const paths = newerPathsByVersion.getOrInsertComputed(version, () => findNewerPaths(SERVICE_SPEC.fields, version))
   return paths.reduce<unknown>(removeSetting, spec) as ApiServiceSpec
 }
 

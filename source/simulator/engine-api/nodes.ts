@@ -67,11 +67,7 @@ function matchesFilters(filters: Filters, node: StoredNode): boolean {
 function stringifyNode(world: World, swarm: Swarm, node: StoredNode): string {
   if (swarm.raft.members[node.id] !== undefined) return JSON.stringify(renderNode(world, swarm, node))
   const cache = cacheOfTrustRoot(swarm.cluster.trustRoot)
-  const cached = cache.get(node)
-  if (cached !== undefined) return cached
-  const text = JSON.stringify(renderNode(world, swarm, node))
-  cache.set(node, text)
-  return text
+  return cache.getOrInsertComputed(node, () => JSON.stringify(renderNode(world, swarm, node)))
 }
 
 /** The text of each node contains the root certificate. */

@@ -116,9 +116,7 @@ function findVolumeUsers(machine: Machine): ReadonlyMap<string, readonly string[
   for (const container of Object.values(machine.containers)) {
     const volumes = new Set(mountPointsOf(machine, container).flatMap(({ Name }) => Name ?? []))
     for (const volume of volumes) {
-      const ids = users.get(volume)
-      if (ids === undefined) users.set(volume, [container.id])
-      else ids.push(container.id)
+      users.getOrInsert(volume, []).push(container.id)
     }
   }
   return users

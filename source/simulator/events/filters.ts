@@ -1,3 +1,4 @@
+import type { Labels } from '../../swarm/api/field.ts'
 import type { ApiEvent } from '../../swarm/api/info.ts'
 import { repositoryOf } from '../../swarm/rules/images.ts'
 
@@ -11,7 +12,7 @@ export function matchesFilter(filters: Filters, key: string, isMet: (value: stri
 }
 
 /** `wanted` is `key` or `key=value`. */
-export function hasLabel(labels: Readonly<Record<string, string>>, wanted: string): boolean {
+export function hasLabel(labels: Labels, wanted: string): boolean {
   const at = wanted.indexOf('=')
   const name = at < 0 ? wanted : wanted.slice(0, at)
   return Object.hasOwn(labels, name) && (at < 0 || labels[name] === wanted.slice(at + 1))

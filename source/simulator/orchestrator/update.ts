@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { newRecord } from '../../basics/objects.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
-import { isUpdatingState } from '../../swarm/rules/update-states.ts'
+import { isPausedState, isUpdatingState } from '../../swarm/rules/update-states.ts'
 import {
   isLiveTask,
   isTaskBefore,
@@ -46,7 +46,7 @@ export function startUpdate(
   delete leaderMemory.updates[service.id]
 
   const state = service.updateStatus?.state
-  if (state === 'paused' || state === 'rollback_paused') return
+  if (isPausedState(state)) return
   const dirty = slots.filter(slot => isSlotDirty(swarm, service, slot))
   const isResumed = leaderMemory.isResuming && isUpdatingState(state)
   if (dirty.length === 0 && !isResumed) {

@@ -33,8 +33,7 @@ const PREDEFINED_NETWORKS = ['ingress', 'bridge', 'host']
 function checkDeclarations(kind: DeclaredKind, file: ScenarioFile): readonly ProblemAtPath[] {
   const spellings = new Map((kind === 'network' ? PREDEFINED_NETWORKS : []).map(name => [name, name]))
   return file[`${kind}s`].flatMap((name, index) => {
-    const first = spellings.get(name.toLowerCase()) ?? name
-    spellings.set(name.toLowerCase(), first)
+    const first = spellings.getOrInsert(name.toLowerCase(), name)
     const text =
       first === name
         ? explainInvalidName(kind, name)

@@ -128,9 +128,7 @@ function placeUnassignedTasks(pass: Pass, transaction: Transaction): void {
       continue
     }
     const key = specKey(task)
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [task])
-    else group.push(task)
+    groups.getOrInsert(key, []).push(task)
   }
   const candidates: readonly CandidateNode[] = listObjects(swarm.nodes).map(node => ({
     node,

@@ -2,6 +2,7 @@ import { parseBoolean, parseChance, parseMemory, parseNumber } from '../../basic
 import { parseDuration, parseExactDuration } from '../../basics/durations.ts'
 import { getField } from '../../basics/objects.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
+import type { Labels } from '../../swarm/api/field.ts'
 import { DEFAULT_BEHAVIOUR, IMAGE_SHELLS, type ImageBehaviour, type ImageShell, type Range } from './images.ts'
 
 /** Prefix of service labels that set how the containers behave: `swarmtop.sim.<field>`. */
@@ -107,10 +108,7 @@ export const BEHAVIOUR_FIELDS: Readonly<Record<string, Field>> = {
 }
 
 /** Applies a service's labels to a behaviour. Invalid labels are ignored, since an engine accepts any label. */
-export function applyBehaviourLabels(
-  behaviour: ImageBehaviour,
-  labels: Readonly<Record<string, string>> | null | undefined,
-): ImageBehaviour {
+export function applyBehaviourLabels(behaviour: ImageBehaviour, labels: Labels | null | undefined): ImageBehaviour {
   let result = behaviour
   for (const [label, text] of Object.entries(labels ?? {})) {
     if (label.startsWith(LABEL_PREFIX)) {
@@ -121,7 +119,7 @@ export function applyBehaviourLabels(
 }
 
 /** Returns one sentence for each label that is ignored because its name or value is invalid. */
-export function explainIgnoredLabels(labels: Readonly<Record<string, string>> | null | undefined): readonly string[] {
+export function explainIgnoredLabels(labels: Labels | null | undefined): readonly string[] {
   return Object.entries(labels ?? {}).flatMap(([label, text]) => {
     if (!label.startsWith(LABEL_PREFIX)) return []
     const field = findBehaviourField(label.slice(LABEL_PREFIX.length))

@@ -1,3 +1,4 @@
+import type { Labels } from '../../swarm/api/field.ts'
 import type { ApiPort } from '../../swarm/api/service.ts'
 import type { ImageBehaviour } from './images.ts'
 import type { StoredTask } from './objects.ts'
@@ -15,7 +16,7 @@ export type Container = {
   readonly image: string
   /** As typed in a shell. */
   readonly command: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   /** Overlay networks only. */
   readonly networks: readonly { readonly id: string; readonly name: string }[]
   /** Host-mode ports. If the service does not set the published port, the engine chooses one at the start. */

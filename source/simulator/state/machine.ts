@@ -1,3 +1,4 @@
+import type { Labels } from '../../swarm/api/field.ts'
 import type { NodeAvailability } from '../../swarm/rules/node-spec.ts'
 import type { Container, LogLoop, TimedLine } from './container.ts'
 import type { EngineVersion } from './engine-version.ts'
@@ -25,7 +26,7 @@ export type Machine = MachineHealth & {
   readonly memoryBytes: number
   readonly engine: EngineVersion
   readonly engineId: string
-  engineLabels: Readonly<Record<string, string>>
+  engineLabels: Labels
   /** In copied swarms only: the description that the agent reports, if it has more fields than this machine. */
   readonly descriptionOverride?: NodeDescription
   /** While it is `booting`, the engine accepts calls but does not answer them yet. */

@@ -1,3 +1,4 @@
+import type { Labels } from '../../swarm/api/field.ts'
 import type { ApiGenericResource } from '../../swarm/api/node.ts'
 import type { ApiEndpointSpec, ApiPort, ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
@@ -85,7 +86,7 @@ export type StoredTask = StoredObject & {
   readonly serviceId: string
   /** The service's name and labels at the creation of the task. Filters use these. */
   readonly serviceName: string
-  readonly serviceLabels: Readonly<Record<string, string>>
+  readonly serviceLabels: Labels
   /** 0 for tasks of global services and global jobs. Replicated jobs count from 0, other services from 1. */
   readonly slot: number
   /** The task was created for one node, as in global services and global jobs. The node takes the place of the slot. */
@@ -187,7 +188,7 @@ export type StoredNode = StoredObject & {
 
 export type NodeSpec = {
   readonly name: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   readonly role: NodeRole
   readonly availability: NodeAvailability
   /** Accepted, if missing. Every update through the Engine API makes it `pending`, since the API has no such field. */
@@ -201,7 +202,7 @@ export type NodeDescription = {
   readonly nanoCpus: number
   readonly memoryBytes: number
   readonly engineVersion: string
-  readonly engineLabels: Readonly<Record<string, string>>
+  readonly engineLabels: Labels
   /** Missing if the engine has only the plugins that every engine has. Empty if they are unknown. */
   readonly plugins?: readonly NodePlugin[]
   readonly genericResources?: readonly ApiGenericResource[]
@@ -251,7 +252,7 @@ export const ENGINE_PLUGINS: readonly NodePlugin[] = [
 /** A network in the swarm's store. Networks of a single engine are `LocalNetwork`. */
 export type StoredNetwork = StoredObject & {
   readonly name: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   /** As requested. The allocator's choices are in `allocation`. */
   readonly driver: string
   readonly driverOptions: Readonly<Record<string, string>>
@@ -277,7 +278,7 @@ export type LocalNetwork = {
   readonly createdAt: number
   readonly name: string
   readonly driver: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   readonly options: Readonly<Record<string, string>>
   readonly pools: readonly Pool[]
   readonly isInternal: boolean
@@ -316,7 +317,7 @@ export type NetworkAttachment = { readonly networkId: string; readonly addresses
 
 export type StoredSecret = StoredObject & {
   readonly name: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   /** Base64. The API returns it only for configs. `''` in a copy of a real swarm if the data is unknown. */
   readonly data: string
   readonly driver: Driver | null
@@ -336,7 +337,7 @@ export type LocalVolume = {
   readonly name: string
   readonly createdAt: number
   readonly driver: string
-  readonly labels: Readonly<Record<string, string>> | null
+  readonly labels: Labels | null
   readonly options: Readonly<Record<string, string>> | null
   /** The container that an anonymous volume is removed with; `''` for a named volume. */
   readonly ownerId: string

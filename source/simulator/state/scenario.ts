@@ -1,3 +1,4 @@
+import type { Labels } from '../../swarm/api/field.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
@@ -32,10 +33,10 @@ export type ScenarioMachine = {
   readonly os: string
   readonly architecture: string
   /** Node labels, as `docker node update --label-add` sets them. */
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   /** If missing, the default version. */
   readonly engineVersion?: string
-  readonly engineLabels: Readonly<Record<string, string>>
+  readonly engineLabels: Labels
 }
 
 export type ScenarioStep = {
@@ -48,7 +49,7 @@ export type ScenarioStep = {
 /** If a step repeats, each run uses the next entry of its list. After the last entry it starts again with the first. */
 export type ScenarioAction =
   | { readonly kind: 'create-service'; readonly spec: ApiServiceSpec }
-  | { readonly kind: 'create-network'; readonly name: string; readonly labels: Readonly<Record<string, string>> }
+  | { readonly kind: 'create-network'; readonly name: string; readonly labels: Labels }
   | { readonly kind: 'create-secret' | 'create-config'; readonly name: string }
   | { readonly kind: 'change-image'; readonly service: string; readonly images: readonly string[] }
   | { readonly kind: 'scale'; readonly service: string; readonly replicas: readonly number[] }

@@ -78,6 +78,9 @@ export type MapContent =
   'labels' | 'options' | 'volume options' | 'network options' | 'topology' | 'sysctls' | 'left out'
 type TextMap = Readonly<Record<string, string>>
 
+/** The labels of any object of Docker, by their names. */
+export type Labels = TextMap
+
 /** Scrubbed copies leave out the text. */
 export const text: Field<string> = { type: 'text', content: null }
 export const textAbout = (content: TextContent): Field<string> => ({ type: 'text', content })

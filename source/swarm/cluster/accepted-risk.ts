@@ -1,4 +1,5 @@
 import { getField } from '../../basics/objects.ts'
+import type { Labels } from '../api/field.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 
@@ -8,7 +9,7 @@ export const ACCEPT_RISK_LABEL = 'swarmtop.accept-risk'
 /** `true` on a service accepts a harm to its database. */
 export const ACCEPT_DATA_LOSS_LABEL = 'swarmtop.accept-data-loss'
 
-export const readAcceptance = (labels: Readonly<Record<string, string>>, label = ACCEPT_RISK_LABEL): string =>
+export const readAcceptance = (labels: Labels, label = ACCEPT_RISK_LABEL): string =>
   getField(labels, label)?.toLowerCase() ?? 'false'
 
 export const acceptsDataLoss = ({ labels }: Pick<Service, 'labels'>): boolean =>

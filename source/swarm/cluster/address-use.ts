@@ -50,11 +50,11 @@ export const isNearlyFull = ({ used, total }: Pick<AddressUse, 'used' | 'total'>
 export const findAddressQueues = memoize((cluster: Cluster): ReadonlyMap<string, readonly Service[]> => {
   const isWaiting = ({ liveTask }: Slot): boolean =>
     liveTask?.state === 'new' && cluster.snapshot.takenAt - liveTask.createdAt >= STEADY_MS.tasks
-  const queues = new Map<string, readonly Service[]>()
+  const queues = new Map<string, Service[]>()
   for (const { service } of cluster.services.filter(({ slots }) => slots.some(isWaiting))) {
     const ids = [...service.networks, ...(usesIngress(service) ? [findIngressId(cluster) ?? ''] : [])]
     const full = ids.length === 1 ? ids : ids.filter(id => looksFull(id, cluster))
-    for (const id of full) queues.set(id, [...(queues.get(id) ?? []), service])
+    for (const id of full) queues.getOrInsert(id, []).push(service)
   }
   return queues
 })

@@ -2,6 +2,7 @@ import { sum } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { isLive } from '../rules/task-states.ts'
+import { isPausedState } from '../rules/update-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { buildSlots, type NodeLookup } from './build-slots.ts'
@@ -63,7 +64,7 @@ function countIdle({ mode, status }: Service, slots: readonly Slot[]): number {
  */
 function correctPausedUpdate(service: Service, slots: readonly Slot[]): Service {
   const { update } = service
-  if (update?.state !== 'paused' && update?.state !== 'rollback_paused') return service
+  if (update === null || !isPausedState(update.state)) return service
   const isDone = ({ state, createdAt }: Task) => state === 'complete' && createdAt >= (update.startedAt ?? 0)
   const wanted = slots.filter(slot => (slot.liveTask ?? slot.downReason ?? slot.idleReason) !== null)
   if (!wanted.every(({ tasks }) => tasks.some(isDone))) return service

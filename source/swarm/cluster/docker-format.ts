@@ -4,6 +4,7 @@ import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { capitalise, compareTexts, formatCount } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
+import type { Labels } from '../api/field.ts'
 import { isCompletionTimeUnknown } from '../life/node-times.ts'
 import { findStopBegin } from '../life/task-times.ts'
 import { maskSetting } from '../masking/mask-text.ts'
@@ -224,13 +225,13 @@ function formatPortRange(range: PortRange): string {
 const formatRange = (first: number, last: number): string => (first === last ? `${first || 'any'}` : `${first}-${last}`)
 
 /** `zone=a rack=7 ssd`. Secret values are masked. */
-export const formatLabels = (labels: Readonly<Record<string, string>>): string =>
+export const formatLabels = (labels: Labels): string =>
   Object.entries(labels)
     .map(([key, value]) => (value === '' ? key : `${key}=${maskSetting(key, value)}`))
     .join(' ')
 
 /** Without the labels that `docker stack deploy` adds, which repeat the stack and the image. */
-export const formatOwnLabels = (labels: Readonly<Record<string, string>>): string =>
+export const formatOwnLabels = (labels: Labels): string =>
   formatLabels(Object.fromEntries(Object.entries(labels).filter(([key]) => !key.startsWith('com.docker.stack.'))))
 
 /** The UPDATE column, in one or two words. */

@@ -25,8 +25,7 @@ export function findPendingCause(task: Task | null, cluster: ComparableCluster):
   if (!hasTasksOnNodes(cluster)) return null
   const causes = causesIn(cluster)
   const key = `${service.id} ${task.nodeId} ${task.error}`
-  if (!causes.has(key)) causes.set(key, explainPendingTasks(service, [task], cluster))
-  return causes.get(key) ?? null
+  return causes.getOrInsertComputed(key, () => explainPendingTasks(service, [task], cluster))
 }
 
 function explainUnknownKey({ constraints }: Service): string | null {

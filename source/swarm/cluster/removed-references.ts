@@ -3,6 +3,7 @@ import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
 import { asList, asNumber, asObject, asText } from '../snapshot/read-field.ts'
 import type { Service } from '../snapshot/service.ts'
+import { wasRolledBack } from '../snapshot/service.ts'
 import type { ClusterService } from './cluster.ts'
 
 /** A removed secret or config to which the spec of a service still refers. */
@@ -14,7 +15,7 @@ export type RemovedReference = { readonly kind: 'secret' | 'config'; readonly id
  * of the new tasks then contain its ID.
  */
 export const findRemovedReference = memoize(({ service, slots }: ClusterService): RemovedReference | null => {
-  if (service.update?.state.startsWith('rollback') !== true) return null
+  if (!wasRolledBack(service)) return null
   for (const { tasks } of slots) {
     for (const { error } of tasks) {
       const found = findReferenceInError(error, service)

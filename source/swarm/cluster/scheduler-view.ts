@@ -123,9 +123,7 @@ function groupVolumeUsers(cluster: Cluster): ReadonlyMap<string, readonly Volume
     if (volumes.length === 0 || !holdsResources(state)) continue
     const service = cluster.serviceById.get(serviceId)?.service.name ?? serviceId
     for (const { id, isReadOnly } of volumes) {
-      const ofVolume = users.get(id) ?? []
-      ofVolume.push({ service, nodeId, node: formatNodeName(nodeId, cluster), isReadOnly })
-      users.set(id, ofVolume)
+      users.getOrInsert(id, []).push({ service, nodeId, node: formatNodeName(nodeId, cluster), isReadOnly })
     }
   }
   return users

@@ -19,9 +19,8 @@ const mapUses = memoize(({ services, serviceById, snapshot }: Cluster): Readonly
   const uses = new Map<string, { readonly by: SecretUse['by']; readonly services: string[] }>()
   const add = (by: SecretUse['by'], { secretIds }: TaskTemplate, name: string): void => {
     for (const id of secretIds) {
-      const use = uses.get(id) ?? { by, services: [] }
+      const use = uses.getOrInsert(id, { by, services: [] })
       if (use.by === by && !use.services.includes(name)) use.services.push(name)
-      uses.set(id, use)
     }
   }
   for (const { service } of services) add('spec', service.template, service.name)

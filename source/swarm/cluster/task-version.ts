@@ -4,6 +4,7 @@ import type { ApiTaskSpec } from '../api/task.ts'
 import { dateDeletedTasks } from '../life/date-tasks.ts'
 import { isMissingImage } from '../life/outcome.ts'
 import { isTerminal } from '../rules/task-states.ts'
+import { isRollbackState } from '../rules/update-states.ts'
 import { diffSpecs, type SettingChange, whyNothingDiffers } from '../snapshot/diff-specs.ts'
 import type { Mount } from '../snapshot/mount.ts'
 import { asObject } from '../snapshot/read-field.ts'
@@ -152,7 +153,7 @@ export function wouldBeRejectedToo(task: Task, service: Service, other: Service)
 
 /** Whether a rollback would undo a deploy: the last change was more than a scale or a force update, and is in place. */
 export const hasDeployToUndo = memoize(({ hasPreviousSpec, update, specs }: Service): boolean => {
-  if (!hasPreviousSpec || update?.state.startsWith('rollback')) return false
+  if (!hasPreviousSpec || isRollbackState(update?.state)) return false
   const [present, previous] = [specs.present, specs.previous]
     .map(spec => asObject(spec as ApiServiceSpec))
     .map(spec => ({ ...withoutForceUpdate(spec), Mode: {} }))

@@ -1,6 +1,7 @@
 import { hasFailedToStart } from '../life/outcome.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import { isPausedState } from '../rules/update-states.ts'
+import { wasRolledBack } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { hasCrashed } from './service-kind.ts'
@@ -56,7 +57,7 @@ export function judgePauseOutlook(entry: ClusterService, now: number): PauseOutl
 
 /** Like `judgeUpdate`, but a rollback does not count. If an update fails, a rollback is the way out. */
 export const isUpdateFailing = (entry: ClusterService, now: number, proof?: UpdateProof): boolean =>
-  !entry.service.update?.state.startsWith('rollback') && judgeUpdate(entry, now, proof) === 'failing'
+  !wasRolledBack(entry.service) && judgeUpdate(entry, now, proof) === 'failing'
 
 /** Whether the service has a broken slot, a pause that has left work undone, or a recent update that fails. */
 export function isServiceFailing(entry: ClusterService, cluster: Cluster): boolean {

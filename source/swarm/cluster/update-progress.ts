@@ -4,7 +4,7 @@ import { hasEndedByItself, hasFailed, hasFailedOrWasLost } from '../life/outcome
 import { isLive } from '../rules/task-states.ts'
 import { isPausedState, isUnfinishedUpdateState, isUpdatingState } from '../rules/update-states.ts'
 import type { Node } from '../snapshot/node.ts'
-import { isJob, type Service } from '../snapshot/service.ts'
+import { isJob, type Service, wasRolledBack } from '../snapshot/service.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, Slot, SwarmEvent, UpdateStop } from './cluster.ts'
 import { hasProbablyFailedHealthCheck, shortenPullError } from './task-end.ts'
@@ -74,7 +74,7 @@ export const isUpdateRunning = ({ update }: Service): boolean => isUpdatingState
 function createNewTaskFilter({ service, slots }: ClusterService): (task: Task) => boolean {
   const startedAt = service.update?.startedAt ?? Number.POSITIVE_INFINITY
   const isRecent = (task: Task) => task.createdAt >= startedAt
-  const isRollback = service.update?.state.startsWith('rollback') ?? false
+  const isRollback = wasRolledBack(service)
   if (!isRollback) return isRecent
   const isWanted = createWantedFilter({ service, slots })
   return slots.every(({ tasks }) => tasks.every(isWanted)) ? isRecent : isWanted

@@ -3,7 +3,7 @@ import { memoizeLast } from '../../basics/memoize.ts'
 import { formatCount } from '../../basics/text.ts'
 import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { isLive, isTerminal } from '../rules/task-states.ts'
-import { isUpdatingState } from '../rules/update-states.ts'
+import { isRollbackState, isUpdatingState } from '../rules/update-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { longestHealthCheckMs, type UpdateSettings } from '../snapshot/service-settings.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
@@ -141,7 +141,7 @@ const PULL_MS = HOUR_MS
  * Source: moby/swarmkit manager/orchestrator/update/updater.go (Run)
  */
 export const findActiveUpdateSettings = ({ settings, update }: Service): UpdateSettings =>
-  update?.state.startsWith('rollback') ? settings.rollbackConfig : settings.updateConfig
+  isRollbackState(update?.state) ? settings.rollbackConfig : settings.updateConfig
 
 function formatWaitingTask({ name, task }: WaitingTask, cluster: Cluster): string {
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`

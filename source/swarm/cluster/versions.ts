@@ -5,6 +5,7 @@ import { isEvicted, UNHEALTHY_ERROR } from '../life/outcome.ts'
 import { mayHaveRun } from '../life/task-times.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
+import { wasRolledBack } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, Slot } from './cluster.ts'
 import { hasRun } from './local-data.ts'
@@ -25,8 +26,6 @@ export const hasOtherVersion = (service: Service): boolean =>
 
 /** Whether the last change has given the tasks other settings. A scale and a force update have not. */
 export const isDeploy = (service: Service): boolean => hasOtherVersion(service) && !isOnlyForced(service)
-
-export const wasRolledBack = ({ update }: Service): boolean => update?.state.startsWith('rollback') ?? false
 
 /** Whether the last update may be the cause of a failure: it is unfinished, is under an hour old, or has never worked. */
 export function isUpdateSuspect(entry: ClusterService, cluster: Cluster): boolean {

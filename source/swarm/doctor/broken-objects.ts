@@ -75,11 +75,10 @@ function createObject(
 
 /** By the ID of the service, node or network; `''` for the swarm. Each finding keeps only the subjects of its owner. */
 export function groupByOwner(findings: readonly Finding[]): ReadonlyMap<string, readonly Finding[]> {
-  const byOwner = new Map<string, readonly Finding[]>()
+  const byOwner = new Map<string, Finding[]>()
   for (const finding of findings) {
     for (const [id, [first, ...others]] of Map.groupBy(finding.subjects, findOwnerId)) {
-      if (first !== undefined)
-        byOwner.set(id, [...(byOwner.get(id) ?? []), { ...finding, subjects: [first, ...others] }])
+      if (first !== undefined) byOwner.getOrInsert(id, []).push({ ...finding, subjects: [first, ...others] })
     }
   }
   return byOwner

@@ -86,12 +86,10 @@ function createNodeCounter(cluster: JoinedParts): (service: Service) => number {
     const { constraints, platforms, plugins } = needs
     if (constraints.length + platforms.length + plugins.length === 0) return openNodes.length
     const key = JSON.stringify([constraints, platforms, plugins])
-    const cached = counts.get(key)
-    if (cached !== undefined) return cached
-    const { findObstacle } = preparePipeline(keepFixedNeeds(needs), view)
-    const count = entries.filter(entry => findObstacle(entry) === null).length
-    counts.set(key, count)
-    return count
+    return counts.getOrInsertComputed(key, () => {
+      const { findObstacle } = preparePipeline(keepFixedNeeds(needs), view)
+      return entries.filter(entry => findObstacle(entry) === null).length
+    })
   }
 }
 

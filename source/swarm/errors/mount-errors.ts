@@ -3,6 +3,7 @@ import { hasServiceRun } from '../cluster/replacement.ts'
 import { readPreviousVersion } from '../cluster/task-version.ts'
 import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
 import { findOldVolume, type OldVolume } from '../cluster/volume-options.ts'
+import { isRollbackState } from '../rules/update-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import {
   advise,
@@ -231,7 +232,7 @@ const changeVolumeOptions = (node: string): Fix =>
 function explainMissingReference({ task, service, node }: Failure, kind: string): string {
   const reference = service === null ? null : findReferenceInError(task.error, service)
   const subject = reference === null ? `A ${kind} of the task` : `The ${kind} ${reference.name}`
-  return service?.update?.state.startsWith('rollback')
+  return isRollbackState(service?.update?.state)
     ? `${subject} was removed before the rollback to a version that uses it`
     : `${subject} did not reach ${node}: usually it was removed${kind === 'secret' ? ', or its driver failed' : ''}`
 }

@@ -22,16 +22,16 @@ export type TextMasker = (text: string) => string
 /** The masker skips harmless texts and caches its results: thousands of tasks can report the same message. */
 export function createTextMasker(maskRound: TextMasker): TextMasker {
   const maskedByText = new QuickLRU<string, string>({ maxSize: 2000 })
-  return text => {
-    if (ID_OR_TIME.test(text) || !POSSIBLE_SECRET.test(text)) return text
-    const known = maskedByText.get(text)
-    if (known !== undefined) return known
+  const maskFully = (text: string): string => {
     let [before, result] = [text, maskRound(text)]
     // A mask can make the text next to it match another pattern. Repeat until masking the result again changes nothing.
     for (let round = 1; result !== before && round < MAX_ROUNDS; round += 1)
       [before, result] = [result, maskRound(result)]
-    maskedByText.set(text, result)
     return result
+  }
+  return text => {
+    if (ID_OR_TIME.test(text) || !POSSIBLE_SECRET.test(text)) return text
+    return maskedByText.getOrInsertComputed(text, maskFully)
   }
 }
 

@@ -75,8 +75,8 @@ const endsOf = ({ from, to }: NodePair): readonly NetworkNode[] => [from, to]
 function listNeighbours(pairs: readonly NodePair[]): ReadonlyMap<NetworkNode, ReadonlySet<NetworkNode>> {
   const neighbours = new Map<NetworkNode, Set<NetworkNode>>()
   for (const { from, to } of pairs) {
-    neighbours.set(from, (neighbours.get(from) ?? new Set<NetworkNode>()).add(to))
-    neighbours.set(to, (neighbours.get(to) ?? new Set<NetworkNode>()).add(from))
+    neighbours.getOrInsert(from, new Set()).add(to)
+    neighbours.getOrInsert(to, new Set()).add(from)
   }
   return neighbours
 }

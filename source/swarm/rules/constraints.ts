@@ -1,6 +1,7 @@
 import { BlockList, isIP } from 'node:net'
 import { memoize } from '../../basics/memoize.ts'
 import { getField } from '../../basics/objects.ts'
+import type { Labels } from '../api/field.ts'
 import type { Platform } from './platforms.ts'
 
 /** A parsed placement constraint, such as `node.labels.zone == a`. */
@@ -19,8 +20,8 @@ export type PlacementNode = {
   readonly ip: string
   readonly role: string
   readonly platform: Platform
-  readonly labels: Readonly<Record<string, string>>
-  readonly engineLabels: Readonly<Record<string, string>>
+  readonly labels: Labels
+  readonly engineLabels: Labels
 }
 
 /**

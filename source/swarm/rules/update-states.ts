@@ -16,6 +16,9 @@ export const isUpdatingState = (state: string | null | undefined): boolean =>
 export const isPausedState = (state: string | null | undefined): boolean =>
   state === 'paused' || state === 'rollback_paused'
 
+/** Whether a rollback runs, is paused or has ended. */
+export const isRollbackState = (state: string | null | undefined): boolean => state?.startsWith('rollback') ?? false
+
 /** Whether an update or a rollback runs or is paused. */
 export const isUnfinishedUpdateState = (state: string | null | undefined): boolean =>
   isUpdatingState(state) || isPausedState(state)

@@ -1,6 +1,7 @@
 import { parseTime } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { getField } from '../../basics/objects.ts'
+import type { Labels } from '../api/field.ts'
 import type { ApiNetwork } from '../api/network.ts'
 import { readTransport, type Transport } from '../rules/overlay.ts'
 import { asLabels, asList, asNumber, asObject, asText, dropDuplicates } from './read-field.ts'
@@ -17,7 +18,7 @@ export type Network = Transport & {
   readonly isAttachable: boolean
   /** True for the network that routes published ports. */
   readonly isIngress: boolean
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   /** Milliseconds since 1970. */
   readonly createdAt: number
 }

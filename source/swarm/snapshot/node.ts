@@ -1,5 +1,6 @@
 import { parseTime } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
+import type { Labels } from '../api/field.ts'
 import type { ApiGenericResource, ApiNode, ApiResources } from '../api/node.ts'
 import type { NodeTopology } from '../rules/cluster-volumes.ts'
 import type { GenericResource } from '../rules/generic-resources.ts'
@@ -31,8 +32,8 @@ export type Node = {
   /** Empty if the node does not list its plugins. */
   readonly plugins: readonly Plugin[]
   readonly topologies: readonly NodeTopology[]
-  readonly labels: Readonly<Record<string, string>>
-  readonly engineLabels: Readonly<Record<string, string>>
+  readonly labels: Labels
+  readonly engineLabels: Labels
   /** The public key of the CA that signed the node's certificate; `''` if it is not reported. */
   readonly issuerKey: string
   /** Milliseconds since 1970, by the managers' clocks. */

@@ -1,4 +1,5 @@
 import { parseTime } from '../../basics/durations.ts'
+import type { Labels } from '../api/field.ts'
 import type { ApiSecret } from '../api/secret.ts'
 import { asLabels, asList, asObject, asText, dropDuplicates } from './read-field.ts'
 
@@ -8,7 +9,7 @@ export type Secret = {
   readonly name: string
   /** The driver that stores the secret or fills in the template of the config. `''` for the swarm itself. */
   readonly driver: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   /** Milliseconds since 1970. */
   readonly createdAt: number
   readonly updatedAt: number

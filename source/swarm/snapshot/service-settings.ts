@@ -1,5 +1,6 @@
 import { isInteger } from '../../basics/exact-json.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
+import type { Labels } from '../api/field.ts'
 import type { ApiServiceSpec, ApiUpdateConfig } from '../api/service.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
 import type { GenericResource } from '../rules/generic-resources.ts'
@@ -22,7 +23,7 @@ export type ServiceSettings = {
   /** Lines of the container's hosts file: an address and its names. */
   readonly hosts: readonly string[]
   readonly nameServers: readonly string[]
-  readonly containerLabels: Readonly<Record<string, string>>
+  readonly containerLabels: Labels
   readonly isReadOnly: boolean
   /** Null for the image's default, usually ten seconds. */
   readonly stopGraceMs: number | null

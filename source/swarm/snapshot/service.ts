@@ -1,8 +1,9 @@
 import { parseTime } from '../../basics/durations.ts'
 import type { Integer } from '../../basics/exact-json.ts'
 import { getField, isObjectOrArray } from '../../basics/objects.ts'
+import type { Labels } from '../api/field.ts'
 import type { ApiPort, ApiService, ApiServiceSpec } from '../api/service.ts'
-import { UPDATE_STATES, type UpdateState } from '../rules/update-states.ts'
+import { isRollbackState, UPDATE_STATES, type UpdateState } from '../rules/update-states.ts'
 import { type Mount, readMounts } from './mount.ts'
 import { type Resources, readResources } from './node.ts'
 import { asCount, asLabels, asList, asMessage, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
@@ -14,7 +15,7 @@ export type Service = {
   readonly id: string
   readonly version: number
   readonly name: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   readonly mode: ServiceMode
   /** The image in the spec, including its digest. */
   readonly image: string
@@ -185,8 +186,11 @@ export const hasSlotPerNode = ({ mode }: Service): boolean => mode.kind === 'glo
 export const STACK_LABEL = 'com.docker.stack.namespace'
 
 /** Returns the name of the stack, or `''` if the object does not belong to one. */
-export const readStackLabel = (labels: Readonly<Record<string, string>>): string => getField(labels, STACK_LABEL) ?? ''
+export const readStackLabel = (labels: Labels): string => getField(labels, STACK_LABEL) ?? ''
 
 export const stackOf = ({ labels }: Pick<Service, 'labels'>): string => readStackLabel(labels)
+
+/** Whether the last change of a service is a rollback. It may still run. */
+export const wasRolledBack = ({ update }: Service): boolean => isRollbackState(update?.state)
 
 export const hasClusterMounts = ({ mounts }: Service): boolean => mounts.some(({ type }) => type === 'cluster')

@@ -1,12 +1,13 @@
 import { parseTime } from '../../basics/durations.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
+import type { Labels } from '../api/field.ts'
 import type { ApiSwarm } from '../api/info.ts'
 import { asCount, asLabels, asList, asNumber, asObject, asText, asTexts } from './read-field.ts'
 
 /** The settings of the whole swarm, including its join tokens. */
 export type SwarmSettings = {
   readonly id: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   /** Milliseconds since 1970, by the managers' clocks. */
   readonly createdAt: number
   readonly updatedAt: number

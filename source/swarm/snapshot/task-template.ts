@@ -39,11 +39,7 @@ export function readTaskTemplate(raw: ApiTaskSpec | undefined): TaskTemplate {
   const spec = asObject(raw)
   const json = toJson(spec)
   if (json === null) return createTemplate(spec)
-  const known = TEMPLATES.get(json)
-  if (known !== undefined) return known
-  const template = createTemplate(spec)
-  TEMPLATES.set(json, template)
-  return template
+  return TEMPLATES.getOrInsertComputed(json, () => createTemplate(spec))
 }
 
 /** `null` for a damaged spec that is nested too deeply. */

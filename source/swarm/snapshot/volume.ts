@@ -1,4 +1,5 @@
 import { parseTime } from '../../basics/durations.ts'
+import type { Labels } from '../api/field.ts'
 import type { ApiVolume, ApiVolumes } from '../api/volume.ts'
 import type { ClusterVolume } from '../rules/cluster-volumes.ts'
 import { asLabels, asList, asObject, asOneOf, asText, dropDuplicates } from './read-field.ts'
@@ -9,7 +10,7 @@ export type Volume = {
   readonly driver: string
   readonly mountPoint: string
   readonly scope: string
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
   /** Milliseconds since 1970. 0 if the driver does not report it. */
   readonly createdAt: number
   /** Set if the volume belongs to the swarm, and so is the same on all nodes. */

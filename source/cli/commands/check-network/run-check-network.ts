@@ -1,7 +1,7 @@
-import { constants } from 'node:os'
 import { createInterface } from 'node:readline'
+import { convertProcessSignalToExitCode } from 'node:util'
 import { SYSTEM_CLOCK } from '../../../basics/clock.ts'
-import { EXIT_NO_READING, EXIT_USAGE, exitCodeOfSignal, NETWORK_EXIT_CODES } from '../../../basics/exit-codes.ts'
+import { EXIT_NO_READING, EXIT_USAGE, NETWORK_EXIT_CODES } from '../../../basics/exit-codes.ts'
 import { ALL_NAMES, formatList } from '../../../basics/name-lists.ts'
 import { formatJsonOutput } from '../../../basics/visible-text.ts'
 import { runCheckPart } from '../../../connections/check-network.ts'
@@ -64,7 +64,7 @@ export async function runCheckNetwork(
     process.stderr.on('error', () => {})
     removeSignalHandlers()
     const parts = await runParts(requests, connection.engines, options, signal)
-    if (signal.aborted) return exitCodeOfSignal(constants.signals[signal.reason as NodeJS.Signals])
+    if (signal.aborted) return convertProcessSignalToExitCode(signal.reason as NodeJS.Signals)
     const report = createNetworkReport(scope, parts)
     process.stdout.write(
       asJson

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
-import { constants } from 'node:os'
 import { isatty } from 'node:tty'
-import { EXIT_NO_READING, exitCodeOfSignal, PLAN_EXIT_CODES } from '../../../basics/exit-codes.ts'
+import { convertProcessSignalToExitCode } from 'node:util'
+import { EXIT_NO_READING, PLAN_EXIT_CODES } from '../../../basics/exit-codes.ts'
 import { formatJsonOutput } from '../../../basics/visible-text.ts'
 import type { Engines } from '../../../connections/engines.ts'
 import type { Options } from '../../../dashboard/options.ts'
@@ -67,7 +67,7 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
     return EXIT_CODES[judgePlan(plan)]
   } catch (error) {
     if (!interrupted.signal.aborted) throw error
-    return exitCodeOfSignal(constants.signals[interrupted.signal.reason as NodeJS.Signals])
+    return convertProcessSignalToExitCode(interrupted.signal.reason as NodeJS.Signals)
   } finally {
     void worker.terminate()
     await connection.close()

@@ -1,9 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { constants } from 'node:os'
 import type { Readable } from 'node:stream'
+import { convertProcessSignalToExitCode } from 'node:util'
 import { formatMemory } from '../../../basics/amounts.ts'
 import { type Clock, SYSTEM_CLOCK } from '../../../basics/clock.ts'
-import { EXIT_NOT_FOUND, exitCodeOfSignal } from '../../../basics/exit-codes.ts'
+import { EXIT_NOT_FOUND } from '../../../basics/exit-codes.ts'
 import { LIMITS } from '../../../basics/limits.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import { RELAY } from '../../../engine/program-output.ts'
@@ -102,7 +103,8 @@ function onCommandEnd(child: ChildProcess, onEnd: (code: number | null, signal: 
 /** If a signal ended the program, the shell's exit code is 128 plus the number of the signal. */
 function explainExit(code: number | null, signal: NodeJS.Signals | null): string | null {
   if (code === 0) return null
-  const name = signal ?? Object.entries(constants.signals).find(([, number]) => exitCodeOfSignal(number) === code)?.[0]
+  const signals = Object.keys(constants.signals) as NodeJS.Signals[]
+  const name = signal ?? signals.find(known => convertProcessSignalToExitCode(known) === code)
   if (name !== undefined) return `was ended by ${name}`
   return `failed with exit code ${code}${code === EXIT_NOT_FOUND ? ': the shell did not find a program' : ''}`
 }

@@ -20,6 +20,7 @@ import type { Blocker } from '../../../swarm/doctor/blockers.ts'
 import type { SwarmProblem } from '../../../swarm/doctor/verdict.ts'
 import { listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
 import { isPausedState } from '../../../swarm/rules/update-states.ts'
+import { wasRolledBack } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import type { ProblemChange } from './follow-problems.ts'
 
@@ -42,7 +43,7 @@ export const joinSummary = (...clauses: readonly (string | null)[]): string =>
 
 /** The problems of a service, with a cause for a normal start, and no error twice. */
 export function listServiceClauses(problems: readonly SwarmProblem[], entry: ClusterService): readonly string[] {
-  const operation = entry.service.update?.state.startsWith('rollback') ? 'rollback' : 'update'
+  const operation = wasRolledBack(entry.service) ? 'rollback' : 'update'
   return problems.flatMap(({ kind, text, isStarting }, index) => {
     if (kind === 'update-paused' && hasErrorOfPause(problems.slice(0, index), entry))
       return `the ${operation} is paused`

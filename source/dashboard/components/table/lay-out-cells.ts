@@ -96,10 +96,7 @@ const GAP = span(' '.repeat(COLUMN_GAP))
  * each frame, so the list is cached by the name of the column.
  */
 function listNames<T>(items: readonly T[], column: string, nameOf: (item: T) => string): readonly string[] {
-  const byColumn = namesByColumn(items)
-  const names = byColumn.get(column) ?? items.map(nameOf)
-  byColumn.set(column, names)
-  return names
+  return namesByColumn(items).getOrInsertComputed(column, () => items.map(nameOf))
 }
 
 const namesByColumn = memoize((_: readonly unknown[]) => new Map<string, readonly string[]>())

@@ -31,11 +31,7 @@ const cachedMaskedDocuments = memoize((_object: object) => new Map<string, Maske
 
 function cacheByView<V>(cache: Map<string, V>, view: DocumentView, compute: () => V): V {
   const key = `${view.kind} ${view.format} ${view.isRevealed} ${view.hidesCommands}`
-  const cached = cache.get(key)
-  if (cached !== undefined) return cached
-  const value = compute()
-  cache.set(key, value)
-  return value
+  return cache.getOrInsertComputed(key, compute)
 }
 
 /** The object's name, or its ID if it has no name. */

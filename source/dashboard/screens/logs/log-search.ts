@@ -1,3 +1,4 @@
+import QuickLRU from 'quick-lru'
 import { runWithTimeout } from '../../../basics/clock.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import type { LogLine } from '../../../swarm/logs/line.ts'
@@ -11,22 +12,14 @@ export type Search = { readonly pattern: RegExp | null; readonly problem: Search
 export type SearchProblem = { readonly summary: string; readonly text: string }
 
 /** Plain text without regard to case, or a regular expression between slashes. `''` finds nothing. */
-export function parseSearch(text: string): Search {
-  const cached = PARSED.get(text)
-  if (cached !== undefined) return cached
-  if (PARSED.size >= MAX_PARSED) PARSED.clear()
-  const parsed = parse(text)
-  PARSED.set(text, parsed)
-  return parsed
-}
+export const parseSearch = (text: string): Search => PARSED.getOrInsertComputed(text, parse)
 
 /** A search that timed out in one log can succeed in another. Typing it again retries it. */
 export function retrySearch(text: string): void {
   PARSED.delete(text)
 }
 
-const PARSED = new Map<string, Search>()
-const MAX_PARSED = 50
+const PARSED = new QuickLRU<string, Search>({ maxSize: 50 })
 
 function parse(text: string): Search {
   const [, expression] = /^\/(.+)\/$/.exec(text) ?? []

@@ -102,9 +102,7 @@ function rowOf(
       })
       if (sign === null) continue
       const nodeId = node === undefined ? NO_NODE : task.nodeId
-      const cell = cells.get(nodeId)
-      if (cell === undefined) cells.set(nodeId, [sign])
-      else cell.push(sign)
+      cells.getOrInsert(nodeId, []).push(sign)
     }
   }
   for (const cell of cells.values()) {

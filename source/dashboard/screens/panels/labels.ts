@@ -1,3 +1,4 @@
+import type { Labels } from '../../../swarm/api/field.ts'
 import { formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
 import { maskSetting } from '../../../swarm/masking/mask-text.ts'
 import { span } from '../../../text/row.ts'
@@ -18,8 +19,6 @@ export function labelFacts(title: string, labels: Labels, showsValues = false): 
   })
   return lines.length === 0 ? [] : [heading(title), ...lines]
 }
-
-type Labels = Readonly<Record<string, string>>
 
 /** Labels as a filter searches them: `zone=a rack=7`. */
 export const labelField = (labels: Labels): string =>

@@ -1,3 +1,4 @@
+import QuickLRU from 'quick-lru'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { compareNaturally } from '../../../basics/text.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
@@ -89,15 +90,12 @@ function arrangeRows<T>(
   const source = isByUsage || searchesCells || searchesProblems(filter) ? reading : reading?.cluster.snapshot.nodes
   const cached = arrangedRowsOf(all, problemsOf(state), source, isByUsage ? nodeReports : null)
   const key = JSON.stringify([filter.terms, sort])
-  const known = cached.get(key) as readonly T[] | undefined
-  if (known !== undefined) return known
-  const passing = all.filter(row =>
-    passesFilter(filter, panel.fieldsOf(row, state), () => (searchesCells ? readCells(state, panel, row) : [])),
-  )
-  const arranged = sort === undefined ? passing : sortRows(panel, passing, sort, state)
-  if (cached.size >= MAX_CACHED) cached.clear()
-  cached.set(key, arranged)
-  return arranged
+  return cached.getOrInsertComputed(key, () => {
+    const passing = all.filter(row =>
+      passesFilter(filter, panel.fieldsOf(row, state), () => (searchesCells ? readCells(state, panel, row) : [])),
+    )
+    return sort === undefined ? passing : sortRows(panel, passing, sort, state)
+  }) as readonly T[]
 }
 
 /** Drawing more rows would delay each typed character. Only the fields of longer lists are searched. */
@@ -113,9 +111,9 @@ function readCells<T>(state: State, panel: PanelDefinition<T>, row: T): readonly
 /** Keys are pressed more often than rows change. Filter and order can also depend on the other arguments. */
 const arrangedRowsOf = memoizeLast(
   (_rows: readonly unknown[], _problems: object, _source: unknown, _usage: unknown) =>
-    new Map<string, readonly unknown[]>(),
+    new QuickLRU<string, readonly unknown[]>({ maxSize: MAX_CACHED }),
 )
-const MAX_CACHED = 8
+const MAX_CACHED = 4
 
 function sortRows<T>({ columns = [] }: PanelDefinition<T>, rows: readonly T[], sort: Sort, state: State): readonly T[] {
   const column = columns.find(({ name }) => name === sort.column)

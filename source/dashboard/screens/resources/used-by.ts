@@ -40,7 +40,7 @@ function groupUsers(cluster: Cluster, usesOf: (service: Service) => readonly str
   const users = new Map<string, string[]>()
   for (const { service } of cluster.services) {
     for (const usedId of distinct(usesOf(service))) {
-      users.set(usedId, [...(users.get(usedId) ?? []), service.name])
+      users.getOrInsert(usedId, []).push(service.name)
     }
   }
   return users

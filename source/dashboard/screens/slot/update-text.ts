@@ -12,8 +12,8 @@ import {
   hasUnfinishedUpdate,
 } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
-import { wasRolledBack } from '../../../swarm/cluster/versions.ts'
 import { isPausedState } from '../../../swarm/rules/update-states.ts'
+import { wasRolledBack } from '../../../swarm/snapshot/service.ts'
 import { explainSlot } from './explanation.ts'
 import type { SlotContext } from './slot-context.ts'
 import { findOwnUpdateFailure } from './troubled-task.ts'

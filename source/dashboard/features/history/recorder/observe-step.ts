@@ -4,6 +4,7 @@ import type { HeaderLine, NodeReport, ReadingFacts, RecordedEntry } from '../../
 import { limitTextLength, maskRecordedText } from '../../../../recording/mask-texts.ts'
 import { diffJson } from '../../../../recording/patch.ts'
 import { RECORDED_RESOURCES, type RecordedResource } from '../../../../recording/record-state.ts'
+import type { Labels } from '../../../../swarm/api/field.ts'
 import type { ApiReading } from '../../../../swarm/api/info.ts'
 import { maskSetting } from '../../../../swarm/masking/mask-text.ts'
 import type { AppEvent } from '../../../state/event.ts'
@@ -113,8 +114,6 @@ function mask(value: unknown): unknown {
     ]),
   )
 }
-
-type Labels = Readonly<Record<string, string>>
 
 /** A field named `labels` can also hold a change of labels. */
 const isLabels = (value: unknown): value is Labels =>
