@@ -16,7 +16,7 @@ import { buildService, dependsOnClock, hasOutdatedKind } from '../swarm/cluster/
 import type { NodeLookup } from '../swarm/cluster/build-slots.ts'
 import type { Cluster, ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
 import { isNotable } from '../swarm/cluster/notable.ts'
-import { dateSlotsOf } from '../swarm/life/date-tasks.ts'
+import { dateOutdatedSlots } from '../swarm/life/date-tasks.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
 import { followTask, type Task } from '../swarm/snapshot/task.ts'
@@ -179,7 +179,7 @@ export class IncrementalCluster {
   /** Computes the times of all tasks in the slots of these tasks. Other slots were dated when they last changed. */
   #dateTasks(changed: readonly Task[]): readonly ItemChange<Task>[] {
     const grouped = { tasksByService: this.#tasksByService, tasksByNode: this.#tasksByNode }
-    return runToEnd(dateSlotsOf(changed, id => this.#services.get(id), grouped))
+    return runToEnd(dateOutdatedSlots(changed, id => this.#services.get(id), grouped))
   }
 
   readonly #findSpec: FindSpec = key => this.#recorded.specs.get(key)

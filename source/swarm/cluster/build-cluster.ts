@@ -10,7 +10,7 @@ import {
 } from '../../basics/sorted-lists.ts'
 import { runToEnd } from '../../basics/steps.ts'
 import { compareNaturally, compareTexts } from '../../basics/text.ts'
-import { affectsTimes, dateSlotsOf, listDependentOnNode, listDependentOnService } from '../life/date-tasks.ts'
+import { affectsTaskTimes, dateOutdatedSlots, listDependentOnNode, listDependentOnService } from '../life/date-tasks.ts'
 import { createNodeNames, type Node } from '../snapshot/node.ts'
 import { hasSlotPerNode, isJob, type Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
@@ -100,7 +100,7 @@ function* findChanges(before: Previous, after: Snapshot): Generator<undefined, C
   const grouped = yield* regroup(start, reported)
   const outdated = [...reported.map(changedItem), ...listAffectedTasks(before, grouped, services)]
   const groups = { tasksByNode: grouped.byNode.groups, tasksByService: grouped.byService.groups }
-  const dated = yield* dateSlotsOf(outdated, id => indexServices(after.services).get(id), groups)
+  const dated = yield* dateOutdatedSlots(outdated, id => indexServices(after.services).get(id), groups)
   const wasDated = before.snapshot.tasks !== before.snapshot.reportedTasks
   const tasks = wasDated ? applyChanges(before.snapshot.tasks, reported, idOf) : after.reportedTasks
   return { nodes, services, tasks: applyChanges(tasks, dated, idOf), ...(yield* regroup(grouped, dated)) }
@@ -129,7 +129,7 @@ function listAffectedTasks(
   return [
     ...listGroups(before.tasksByNode, byNode).flatMap(listDependentOnNode),
     ...listGroups(before.tasksByService, byService).flatMap(listDependentOnService),
-    ...services.filter(affectsTimes).flatMap(change => before.tasksByService.get(idOfChange(change)) ?? []),
+    ...services.filter(affectsTaskTimes).flatMap(change => before.tasksByService.get(idOfChange(change)) ?? []),
   ]
 }
 

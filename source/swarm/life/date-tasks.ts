@@ -1,3 +1,6 @@
+// To date a task is to set its `stateAt` and `lostWith`, by the rules in task-times.ts. Docker's timestamps can be
+// wrong, so the rules also use the other tasks of its slot, its node and its service.
+
 import type { Groups, ItemChange } from '../../basics/sorted-lists.ts'
 import { compareTexts } from '../../basics/text.ts'
 import { hasSlotPerNode, readService, type Service } from '../snapshot/service.ts'
@@ -14,18 +17,41 @@ import {
   type Surroundings,
 } from './task-times.ts'
 
-/** Sets `stateAt` and `lostWith` of the tasks of one slot. They keep their order, and stay the same objects if both are right. */
+/** Dates the tasks of one slot, and keeps their order. Unchanged tasks stay the same objects. */
 export function dateSlot(tasks: readonly Task[], surroundings: Surroundings): readonly Task[] {
-  const slot = tasks.length === 1 ? tasks : tasks.toSorted((one, other) => one.createdAt - other.createdAt)
-  const dated = new Map<Task, Task>()
-  for (const [index, task] of slot.entries()) {
-    const changed = withDate(placeTask(surroundings, slot, index))
-    if (changed !== task) dated.set(task, changed)
+  const oldestFirst = tasks.length === 1 ? tasks : tasks.toSorted((one, other) => one.createdAt - other.createdAt)
+  const changed = new Map<Task, Task>()
+  for (const [index, task] of oldestFirst.entries()) {
+    const dated = dateTask(placeTask(surroundings, oldestFirst, index))
+    if (dated !== task) changed.set(task, dated)
   }
-  return dated.size === 0 ? tasks : tasks.map(task => dated.get(task) ?? task)
+  return changed.size === 0 ? tasks : tasks.map(task => changed.get(task) ?? task)
 }
 
-/** Like `dateSlot`, for the deleted ones among the tasks of a slot. Their times are final once their neighbours have ended. Oldest first. */
+/** Dates each slot that has a task in `outdated`, and returns the changes, sorted by ID. Yields between batches. */
+export function* dateOutdatedSlots(
+  outdated: Iterable<Task>,
+  findService: (id: string) => Service | undefined,
+  { tasksByNode, tasksByService }: { readonly tasksByNode: Groups<Task>; readonly tasksByService: Groups<Task> },
+): Generator<undefined, readonly ItemChange<Task>[]> {
+  const changes: { readonly before: Task; readonly after: Task }[] = []
+  let slotCount = 0
+  for (const [id, outdatedOfService] of Map.groupBy(outdated, ({ serviceId }) => serviceId)) {
+    const service = findService(id)
+    const tasksOfService = tasksByService.get(id)
+    if (tasksOfService === undefined) continue
+    const surroundings = { service: service ?? REMOVED_SERVICE, tasksOfService, tasksByNode }
+    for (const slot of listSlotsContaining(outdatedOfService, tasksOfService, service)) {
+      for (const [index, after] of dateSlot(slot, surroundings).entries()) {
+        if (after !== slot[index]) changes.push({ before: slot[index] as Task, after })
+      }
+      if (++slotCount % SLOTS_PER_YIELD === 0) yield
+    }
+  }
+  return changes.sort((one, other) => compareTexts(one.after.id, other.after.id))
+}
+
+/** Dates the tasks of one slot that Swarm has deleted. Returns all tasks of the slot, oldest first. */
 export function dateDeletedTasks(
   tasks: readonly ObservedTask[],
   service: Surroundings['service'],
@@ -34,84 +60,62 @@ export function dateDeletedTasks(
   const oldestFirst = tasks.toSorted((one, other) => one.task.createdAt - other.task.createdAt)
   const slot = oldestFirst.map(({ task }) => task)
   return oldestFirst.map((observed, index) => {
-    const known = observed.removedAt === null ? observed : FINAL_DATES.get(observed)
-    if (known !== undefined) return known
-    const task = withDate(placeTask(surroundings, slot, index))
+    if (observed.removedAt === null) return observed
+    const cached = FINAL_DATES.get(observed)
+    if (cached !== undefined) return cached
+    const task = dateTask(placeTask(surroundings, slot, index))
     const dated = task === observed.task ? observed : { ...observed, task }
     if (index < slot.length - MIN_LATER_TASKS) FINAL_DATES.set(observed, dated)
     return dated
   })
 }
 
-const FINAL_DATES = new WeakMap<ObservedTask, ObservedTask>()
-const MIN_LATER_TASKS = 10
-
-function withDate(placed: PlacedTask): Task {
-  const { task } = placed
-  const { stateAt, lostWith } = dateTask(placed)
-  return stateAt === task.stateAt && lostWith === task.lostWith ? task : { ...task, stateAt, lostWith }
-}
-
-function dateTask(placed: PlacedTask): Pick<Task, 'stateAt' | 'lostWith'> {
-  const { task } = placed
-  if (task.state === 'running') return { stateAt: findStart(placed, null)?.earliest ?? task.createdAt, lostWith: null }
-  const ending = findEnding(placed)
-  return {
-    stateAt: (ending ?? dateState(placed, task.sighting)).latest,
-    lostWith: ending?.isLost ? 'node' : hasEndedWithEngine(placed) ? 'engine' : null,
-  }
-}
-
-/** The tasks of a reading, grouped by node and by service. */
-type GroupedTasks = { readonly tasksByNode: Groups<Task>; readonly tasksByService: Groups<Task> }
-
-/** Dates the slots of the tasks in `outdated`. Returns the tasks whose time changes, in the order of their IDs. Yields between small steps. */
-export function* dateSlotsOf(
-  outdated: Iterable<Task>,
-  findService: (id: string) => Service | undefined,
-  { tasksByNode, tasksByService }: GroupedTasks,
-): Generator<undefined, readonly ItemChange<Task>[]> {
-  const changes: { readonly before: Task; readonly after: Task }[] = []
-  let count = 0
-  for (const [id, ofService] of Map.groupBy(outdated, ({ serviceId }) => serviceId)) {
-    const [service, tasksOfService] = [findService(id), tasksByService.get(id)]
-    if (tasksOfService === undefined) continue
-    const isPerNode = service !== undefined && hasSlotPerNode(service)
-    const slotOf = (task: Task) => (service === undefined ? task.id : isPerNode ? task.nodeId : task.slot)
-    const keys = new Set(ofService.map(slotOf))
-    const surroundings = { service: service ?? REMOVED_SERVICE, tasksOfService, tasksByNode }
-    const affected = tasksOfService.filter(task => keys.has(slotOf(task)))
-    for (const slot of Map.groupBy(affected, slotOf).values()) {
-      for (const [index, after] of dateSlot(slot, surroundings).entries()) {
-        if (after !== slot[index]) changes.push({ before: slot[index] as Task, after })
-      }
-      if (++count % SLOTS_PER_STEP === 0) yield
-    }
-  }
-  return changes.sort((one, other) => compareTexts(one.after.id, other.after.id))
-}
-
-const SLOTS_PER_STEP = 200
-const REMOVED_SERVICE = readService({ ID: '' })
-
-/** The tasks of a node whose times depend on the node's other tasks. */
+/** The tasks that a change on their node makes outdated: all if its clock is wrong, else those that share a time. */
 export function listDependentOnNode(tasks: readonly Task[]): readonly Task[] {
-  if (findNodeClock(tasks) !== null) return tasks
+  const hasWrongClock = findNodeClock(tasks) !== null
+  if (hasWrongClock) return tasks
   return [...selectByIds(tasks, findDatedTogetherOnNode(tasks)), ...selectByIds(tasks, findEndedTogether(tasks))]
 }
 
-/** The tasks of a service whose times depend on its other slots. */
+/** The tasks that a change in another slot of their service makes outdated: those that share a timestamp. */
 export const listDependentOnService = (tasks: readonly Task[]): readonly Task[] =>
   selectByIds(tasks, findDatedTogetherInService(tasks))
 
-const selectByIds = (tasks: readonly Task[], ids: ReadonlySet<string>): readonly Task[] =>
-  ids.size === 0 ? [] : tasks.filter(({ id }) => ids.has(id))
-
-/** Whether a change of a service affects the times of its tasks. */
-export const affectsTimes = ({ before, after }: ItemChange<Service>): boolean =>
+/** Whether a change of the service itself makes all its tasks outdated. */
+export const affectsTaskTimes = ({ before, after }: ItemChange<Service>): boolean =>
   before === null ||
   after === null ||
   before.createdAt !== after.createdAt ||
   before.mode.kind !== after.mode.kind ||
   before.settings.updateConfig.order !== after.settings.updateConfig.order ||
   before.settings.rollbackConfig.order !== after.settings.rollbackConfig.order
+
+/** A running task gets its earliest possible start. Other tasks get the latest possible time of their state. */
+function dateTask(placed: PlacedTask): Task {
+  const { task } = placed
+  if (task.state === 'running') return withDate(task, findStart(placed, null)?.earliest ?? task.createdAt, null)
+  const ending = findEnding(placed)
+  if (ending?.isLost) return withDate(task, ending.latest, 'node')
+  const { latest } = ending ?? dateState(placed, task.sighting)
+  return withDate(task, latest, hasEndedWithEngine(placed) ? 'engine' : null)
+}
+
+const withDate = (task: Task, stateAt: number, lostWith: Task['lostWith']): Task =>
+  stateAt === task.stateAt && lostWith === task.lostWith ? task : { ...task, stateAt, lostWith }
+
+/** The slots of a service that contain one of `tasks`. Each task of a removed service counts as a slot. */
+function listSlotsContaining(tasks: readonly Task[], tasksOfService: readonly Task[], service: Service | undefined) {
+  const keyField = service === undefined ? 'id' : hasSlotPerNode(service) ? 'nodeId' : 'slot'
+  const keys = new Set(tasks.map(task => task[keyField]))
+  const tasksInSlots = tasksOfService.filter(task => keys.has(task[keyField]))
+  return Map.groupBy(tasksInSlots, task => task[keyField]).values()
+}
+
+const selectByIds = (tasks: readonly Task[], ids: ReadonlySet<string>): readonly Task[] =>
+  ids.size === 0 ? [] : tasks.filter(({ id }) => ids.has(id))
+
+const SLOTS_PER_YIELD = 200
+const REMOVED_SERVICE = readService({ ID: '' })
+/** With this many later tasks in its slot, the neighbours of a deleted task have ended, and its date is final. */
+const MIN_LATER_TASKS = 10
+const FINAL_DATES = new WeakMap<ObservedTask, ObservedTask>()
