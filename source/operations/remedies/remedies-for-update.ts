@@ -11,7 +11,7 @@ import { findUnplacedReplacements } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { hasOnlyNewImage, isOnlyForced } from '../../swarm/cluster/task-version.ts'
 import { judgePauseOutlook } from '../../swarm/cluster/update-condition.ts'
-import { findPausingFailure } from '../../swarm/cluster/update-progress.ts'
+import { findNewestFailureIfPaused } from '../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate } from '../../swarm/cluster/updates.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
@@ -72,7 +72,7 @@ export function remediesForStoppedUpdate(
 /** The remedies for the error that has paused the update, or for the obstacle of its new task. */
 function listUpdateFixes(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { service, slots } = entry
-  const failed = findPausingFailure(entry)
+  const failed = findNewestFailureIfPaused(entry)
   if (failed !== null) return listFixes(failed, service, cluster)
   const [stuck] = slots.flatMap(slot => findTaskStuckOnError(slot) ?? [])
   if (stuck !== undefined) return remediesForStuckTask(stuck, service, formatNodeName(stuck.nodeId, cluster), cluster)

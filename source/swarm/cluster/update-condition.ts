@@ -7,7 +7,7 @@ import type { Cluster, ClusterService } from './cluster.ts'
 import { hasCrashed } from './service-kind.ts'
 import { hasBrokenSlot } from './slot-condition.ts'
 import { findProofMs, lifetimeOf, UPDATE_PROOF, type UpdateProof } from './stability.ts'
-import { findUpdateFailures, findUpdateSlots, isUpdateRunning } from './update-progress.ts'
+import { findUpdateSlots, isUpdateRunning, listUpdateFailures } from './update-progress.ts'
 
 /** The condition of the latest update or rollback of a service. */
 export type UpdateCondition =
@@ -70,7 +70,7 @@ export function isServiceFailing(entry: ClusterService, cluster: Cluster): boole
 function judgePause(entry: ClusterService, now: number, proof: UpdateProof): PausedUpdate {
   const slots = findUpdateSlots(entry)
   const reached = slots.filter(({ stage }) => stage !== 'old')
-  const failures = findUpdateFailures(entry)
+  const failures = listUpdateFailures(entry)
   const works =
     reached.length > 0 && reached.every(one => one.stage === 'new' && isProven(one.task, failures, now, proof))
   if (!works) return 'failing'

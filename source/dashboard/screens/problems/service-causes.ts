@@ -10,7 +10,7 @@ import { judgeSlot } from '../../../swarm/cluster/slot-condition.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
 import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
 import {
-  findPausingFailure,
+  findNewestFailureIfPaused,
   findTaskThatStoppedUpdate,
   findUpdateStop,
   hasUnfinishedUpdate,
@@ -100,7 +100,7 @@ function findVerdict({ findings }: BrokenObject, { service, slot, now }: SlotCon
 /** `update paused: exit code 1`, by the slot whose task has stopped the update. `message` stands for a task that has not failed. */
 function explainUpdateStop({ state, entry, cluster }: Owner, verdict: string, message: string): Omit<Cause, 'age'> {
   const detail = formatTriedImage(entry)
-  const task = findTaskThatStoppedUpdate(entry)?.task ?? findPausingFailure(entry)
+  const task = findTaskThatStoppedUpdate(entry)?.task ?? findNewestFailureIfPaused(entry)
   const slot = task && hasEndedByItself(task) && entry.slots.find(({ tasks }) => tasks.includes(task))
   const context = slot && findSlotContext(state, slot, entry, cluster)
   const isExplained = context && explainSlot(context).failures !== null && explainSlot(context).obstacle === ''

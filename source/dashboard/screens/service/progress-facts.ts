@@ -23,11 +23,11 @@ import {
 } from '../../../swarm/cluster/task-end.ts'
 import {
   explainStoppedUpdate,
-  findPausingFailure,
+  findNewestFailureIfPaused,
   findTaskThatStoppedUpdate,
-  findUpdateFailures,
   findUpdateSlots,
   hasUnfinishedUpdate,
+  listUpdateFailures,
   type SlotProgress,
 } from '../../../swarm/cluster/update-progress.ts'
 import {
@@ -104,7 +104,7 @@ function updateFacts(
     ...(update.startedAt === null ? [] : [fact('started', span(formatAge(update.startedAt, now)))]),
     fact('pace', span(formatUpdatePace(settings))),
     ...(isStopped ? [] : [fact('next', span(formatRemaining(slots, settings, update, now)))]),
-    ...failureFacts(findUpdateFailures(entry), cluster, now),
+    ...failureFacts(listUpdateFailures(entry), cluster, now),
     heading('Slots'),
     ...slots.map(slot => slotFact(slot, entry, cluster, now)),
   ]
@@ -158,7 +158,7 @@ function causeFacts(entry: ClusterService, cluster: Cluster): readonly Fact[] {
     failure === null
       ? explainStoppedUpdate(entry, cluster)
       : `${failure.name} ${formatTaskFailure(failure.task, cluster)}`
-  const newest = findPausingFailure(entry)
+  const newest = findNewestFailureIfPaused(entry)
   const cause = newest === null ? '' : formatErrorCause(newest, cluster)
   return factList('cause', [
     ...(text === '' ? [] : [{ name: 'failure', parts: [span(text, DANGER)] }]),

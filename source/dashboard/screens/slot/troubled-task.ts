@@ -9,7 +9,7 @@ import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
 import { findCurrentTask } from '../../../swarm/cluster/slot-task.ts'
 import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
 import { isSameVersion } from '../../../swarm/cluster/task-version.ts'
-import { findPausingFailure, findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { findNewestFailureIfPaused, findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { findOverbookingOf } from '../../../swarm/errors/exit-errors.ts'
 import { hasEndedByItself, hasFailedToStart, isEvicted } from '../../../swarm/life/outcome.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -58,7 +58,7 @@ export function findEndedTask({ service: entry, slot, tasks, cluster }: SlotCont
   if (hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: SLOT_PROOF.screen, entry, cluster }))
     return tasks.find(({ task }) => isTerminal(task.state))?.task ?? null
   // With start-first, the old task keeps the slot running.
-  const failed = slot.isRunning ? findPausingFailure(entry) : null
+  const failed = slot.isRunning ? findNewestFailureIfPaused(entry) : null
   return failed !== null && slot.tasks.includes(failed) ? failed : null
 }
 
