@@ -1,3 +1,6 @@
+// A docker command is planned on a copy: a simulation of the swarm. This file records the command's writes, and
+// replays them on other copies, because their order and timing can change where tasks are placed.
+
 import { parseJsonOrNull } from '../../basics/objects.ts'
 import { compareTexts, decodeUrlPart } from '../../basics/text.ts'
 import type { PlannedKind } from '../../operations/commands/command-plan.ts'
@@ -13,11 +16,11 @@ import { type CopyAnswer, type CopyRequest, readErrorMessage } from './command-t
 
 /** A request that changes the swarm, with its result in the copy. Its body can contain secrets. */
 export type Write = {
-  /** As the simulator gets it. */
+  /** The request after its translation for the simulator. */
   readonly request: CopyRequest
-  /** As the command has sent it. */
+  /** The body before that translation. */
   readonly sentBody: string
-  /** The names of the settings that the copy lacks, and presumes to stay as they are. */
+  /** The names of the settings that the copy lacks. The plan assumes that they do not change. */
   readonly uncompared: readonly string[]
   /** On the copy's clock. */
   readonly atMs: number
@@ -32,37 +35,30 @@ export type Write = {
   readonly refusal: string | null
 }
 
-/** The path of a request without its API version and its query. */
-export const routeOf = ({ path }: Pick<CopyRequest, 'path'>): string => path.replace(/^\/v[\d.]+(?=\/)|\?.*$/gs, '')
-
-/** A simulated swarm that receives writes. `wait`: lets its time pass. */
+/** A copy that receives writes. `wait` advances its clock. */
 type WriteTarget = {
   readonly copy: { readonly world: World; readonly swarm: Swarm }
   readonly send: (request: CopyRequest) => CopyAnswer
   readonly wait: (ms: number) => void
 }
 
-/** Sends a request for an object of the swarm, and returns what it did. `earlier`: the writes before it. */
+/** Sends a request to the copy, and returns its record and the answer. `earlier`: the command's writes so far. */
 export function recordWrite(
-  { copy: { world, swarm }, send }: WriteTarget,
+  { copy, send }: WriteTarget,
   request: CopyRequest,
   earlier: readonly Write[],
 ): { readonly write: Write; readonly answer: CopyAnswer } {
-  const route = routeOf(request)
-  const [, collection = '', term = ''] = route.split('/').map(decodeUrlPart)
-  const kind = collection.replace(/s$/, '') as PlannedKind
-  const verb = request.method === 'DELETE' ? 'remove' : route === `/${collection}/create` ? 'create' : 'update'
+  const { world, swarm } = copy
+  const { kind, verb, idOrName } = parseRoute(request)
   const { Name, Labels } = asObject(parseJsonOrNull(request.body) as SentSpec)
-  const find = (key: string) =>
-    findObject(swarm, kind, key) ?? (kind === 'network' ? findLocalNetwork(world, key) : null)
-  const existing = verb === 'create' ? null : find(term)
-  // The ID does not depend on the order of the requests, which is random within a stack.
-  const namesakes = earlier.filter(({ name }) => name === Name || !Name).length
-  const newId = deriveHexId(`${kind} ${asText(Name)} ${namesakes} ${world.epochMs}`).slice(0, ID_LENGTH)
+  const existing = verb === 'create' ? null : findObject(copy, kind, idOrName)
+  // The ID comes from the name, because a stack's requests have a random order. The count keeps a reused name unique.
+  const sameNameCount = Name ? earlier.filter(({ name }) => name === Name).length : earlier.length
+  const newId = deriveHexId(`${kind} ${asText(Name)} ${sameNameCount} ${world.epochMs}`).slice(0, ID_LENGTH)
   const atMs = world.now
   world.nextObjectId = newId
   const answer = send(request)
-  const object = existing ?? find(newId)
+  const object = existing ?? findObject(copy, kind, newId)
   const write: Write = {
     request,
     sentBody: request.body,
@@ -71,50 +67,18 @@ export function recordWrite(
     kind,
     verb,
     id: object?.id ?? '',
-    name: object?.name ?? (asText(Name) || term),
+    name: object?.name ?? (asText(Name) || idOrName),
     stack: asLabels(Labels)[STACK_LABEL] ?? '',
-    refusal: answer.status < 300 ? null : replaceIds(removeRpcPrefix(readErrorMessage(answer)), swarm),
+    refusal: answer.status < 300 ? null : replaceIdsWithNames(removeRpcPrefix(readErrorMessage(answer)), swarm),
   }
   return { write, answer }
 }
 
-const ID_LENGTH = 25
-
-/** The swarm names services and networks by their IDs, or by both. */
-const replaceIds = (message: string, { services, networks }: Swarm): string =>
-  message
-    .replace(/ \([0-9a-z]{25}\)/g, '')
-    .replace(/\b[0-9a-z]{25}\b/g, id => services[id]?.spec.Name ?? networks[id]?.name ?? id)
-
-type SentSpec = { readonly Name?: string; readonly Labels?: Labels }
-type FoundObject = { readonly id: string; readonly name: string; readonly version: number }
-
-function findObject(swarm: Swarm, kind: PlannedKind, idOrName: string): FoundObject | null {
-  if (kind === 'swarm') return { ...swarm.cluster, name: 'swarm' }
-  const found = FINDERS[kind](swarm, idOrName)
-  if (!found.ok) return null
-  const object = found.value
-  if ('description' in object) return { ...object, name: object.description.hostname }
-  return 'spec' in object ? { ...object, name: object.spec.Name ?? '' } : object
-}
-
-const findLocalNetwork = (world: World, idOrName: string) =>
-  Object.values(collectLocalNetworks(world)).find(({ id, name }) => name === idOrName || id.startsWith(idOrName))
-
-const FINDERS = {
-  node: findNode,
-  service: findService,
-  network: findNetwork,
-  secret: findSecret,
-  config: findConfig,
-} as const
-
 /**
- * Sends the accepted writes of a command to another copy of the swarm. Returns false if that copy refuses one.
+ * Sends the accepted writes of a command to another copy. Returns false if that copy refuses one.
  *
- * `docker stack deploy` sends the objects of a stack in a random order, and at a pace that depends on the registry.
- * Without `random`, they are sent by name and at once, so that the same files always give the same result. With it,
- * order and pace are drawn.
+ * `docker stack deploy` sends the objects of a stack in a random order, with delays that depend on the registry.
+ * `random` imitates both. Without it, they are sent by name and at once, so the same files always give the same result.
  */
 export function replayWrites(target: WriteTarget, writes: readonly Write[], random: RandomState | null): boolean {
   const { world, swarm } = target.copy
@@ -125,16 +89,51 @@ export function replayWrites(target: WriteTarget, writes: readonly Write[], rand
   })
   return ordered.every(({ request, atMs, kind, verb, id }, index) => {
     const previous = ordered[index - 1]
-    const isPaced = random !== null && previous?.kind === 'service'
-    target.wait(atMs - (previous?.atMs ?? 0) + (isPaced ? (GAPS_MS[drawBelow(random, GAPS_MS.length)] ?? 0) : 0))
+    const delayMs = random !== null && previous?.kind === 'service' ? drawDelayMs(random) : 0
+    target.wait(atMs - (previous?.atMs ?? 0) + delayMs)
     if (verb === 'create') world.nextObjectId = id
-    const path = request.path.replace(/(?<=[?&]version=)\d+/, String(findObject(swarm, kind, id)?.version ?? 0))
+    // Swarm refuses an update with an outdated version, and this copy has its own versions.
+    const path = request.path.replace(VERSION_IN_QUERY, String(findSwarmObject(swarm, kind, id)?.version ?? 0))
     return target.send({ ...request, path }).status < 300
   })
 }
 
-/** From less than a round of the scheduler to a slow registry. */
-const GAPS_MS = [0, 0, 30, 100, 100, 700, 2_000]
+/** The path of a request without its API version and its query. */
+export const routeOf = ({ path }: Pick<CopyRequest, 'path'>): string => path.replace(/^\/v[\d.]+(?=\/)|\?.*$/gs, '')
+
+/** `POST /services/web/update` has the kind `service`, the verb `update` and the name `web`. */
+function parseRoute(request: CopyRequest): Pick<Write, 'kind' | 'verb'> & { readonly idOrName: string } {
+  const route = routeOf(request)
+  const [, collection = '', idOrName = ''] = route.split('/').map(decodeUrlPart)
+  const kind = collection.replace(/s$/, '') as PlannedKind
+  if (request.method === 'DELETE') return { kind, verb: 'remove', idOrName }
+  return { kind, verb: route === `/${collection}/create` ? 'create' : 'update', idOrName }
+}
+
+/** Swarm's errors refer to a service or a network as `ID` or as `name (ID)`. Both become `name`. */
+const replaceIdsWithNames = (message: string, { services, networks }: Swarm): string =>
+  message
+    .replace(/ \([0-9a-z]{25}\)/g, '')
+    .replace(/\b[0-9a-z]{25}\b/g, id => services[id]?.spec.Name ?? networks[id]?.name ?? id)
+
+type SentSpec = { readonly Name?: string; readonly Labels?: Labels }
+type FoundObject = { readonly id: string; readonly name: string; readonly version: number }
+
+/** Finds an object of the swarm, or a network that is local to a node. */
+function findObject({ world, swarm }: WriteTarget['copy'], kind: PlannedKind, idOrName: string) {
+  const object = findSwarmObject(swarm, kind, idOrName)
+  if (object !== null || kind !== 'network') return object
+  return Object.values(collectLocalNetworks(world)).find(({ id, name }) => name === idOrName || id.startsWith(idOrName))
+}
+
+function findSwarmObject(swarm: Swarm, kind: PlannedKind, idOrName: string): FoundObject | null {
+  if (kind === 'swarm') return { ...swarm.cluster, name: 'swarm' }
+  const found = FINDERS[kind](swarm, idOrName)
+  if (!found.ok) return null
+  const object = found.value
+  if ('description' in object) return { ...object, name: object.description.hostname }
+  return 'spec' in object ? { ...object, name: object.spec.Name ?? '' } : object
+}
 
 /** A batch has the writes that one `docker stack deploy` may send in any order. */
 function splitIntoBatches(writes: readonly Write[]): readonly (readonly Write[])[] {
@@ -153,3 +152,11 @@ const canSwap = (one: Write, other: Write): boolean =>
   one.kind === other.kind &&
   one.atMs === other.atMs &&
   one.id !== other.id
+
+const drawDelayMs = (random: RandomState): number => DELAYS_MS[drawBelow(random, DELAYS_MS.length)] ?? 0
+
+/** The delays after the write of a service: from less than a round of the scheduler to a slow registry. */
+const DELAYS_MS = [0, 0, 30, 100, 100, 700, 2_000]
+const FINDERS = { node: findNode, service: findService, network: findNetwork, secret: findSecret, config: findConfig }
+const ID_LENGTH = 25
+const VERSION_IN_QUERY = /(?<=[?&]version=)\d+/
