@@ -11,19 +11,17 @@ import type { Simulator } from '../simulator/simulator.ts'
 import type { Scenario } from '../simulator/state/scenario.ts'
 import { asObject } from '../swarm/snapshot/read-field.ts'
 
-export type LoadedScenario =
-  | { readonly ok: true; readonly scenario: Scenario }
-  /** `isUsage`: there is no scenario of that name. Otherwise the error is in a file. */
-  | { readonly ok: false; readonly text: string; readonly isUsage: boolean }
-
 /** `epochMs`: the current time, in milliseconds since 1970. The same seed gives the same random events. */
 export type SimulationStart = {
   readonly name: string
+  /** Null for the copy of a recorded swarm, which has real data. */
+  readonly scenario: Scenario | null
   readonly createSimulator: (seed: number, epochMs: number) => Simulator
 }
 
 export type LoadedSimulationStart =
   | { readonly ok: true; readonly start: SimulationStart }
+  /** `isUsage`: there is no scenario of that name. Otherwise the error is in a file. */
   | { readonly ok: false; readonly text: string; readonly isUsage: boolean }
 
 /** Enough for ten thousand services. */
@@ -33,38 +31,14 @@ const MAX_FILE_BYTES = 16 * 1024 * 1024
  * Loads the start of a simulation. `name`: of a built-in scenario, or the path of a YAML file, a recording or a
  * snapshot. With a recording, the simulation starts with the swarm at its end.
  */
-export function loadSimulationStart(name: string): Promise<LoadedSimulationStart> {
-  return withDetectedKind(name, async (kind, pipe) => {
-    if (kind === 'recording') return startFromRecording(name, pipe)
-    if (kind === 'neither') {
-      const text = `${name} is neither a scenario (a YAML file in UTF-8) nor a recording`
-      return { ok: false, text, isUsage: false }
-    }
-    const loaded = await (kind === 'name' ? loadBuiltInScenario(name) : readScenario(name, pipe))
-    return loaded.ok ? { ok: true, start: await startFromScenario(loaded.scenario) } : loaded
-  })
-}
-
-/** `name`: of a built-in scenario, or the path of a YAML file. */
-export function loadScenario(name: string): Promise<LoadedScenario> {
-  return withDetectedKind(name, async (kind, pipe) => {
-    if (kind === 'name') return loadBuiltInScenario(name)
-    if (kind !== 'recording') return readScenario(name, pipe)
-    return { ok: false, text: `${name} is a recording, not a scenario: write Set Recording ${name}`, isUsage: true }
-  })
-}
-
-type Kind = 'name' | 'scenario' | 'recording' | 'neither'
-
-/** `pipe`: null for a name or a plain file. */
-async function withDetectedKind<T>(
-  name: string,
-  use: (kind: Kind, pipe: BufferedPipe | null) => Promise<T>,
-): Promise<T> {
-  if (!isScenarioFile(name)) return use('name', null)
+export async function loadSimulationStart(name: string): Promise<LoadedSimulationStart> {
+  if (!isScenarioFile(name)) return loadBuiltInScenario(name)
   const pipe = await openBufferedPipe(name)
   try {
-    return await use(await detectKind(name, pipe), pipe)
+    const kind = await detectKind(name, pipe)
+    if (kind === 'recording') return await startFromRecording(name, pipe)
+    if (kind === 'scenario') return await readScenario(name, pipe)
+    return { ok: false, text: `${name} is neither a scenario (a YAML file in UTF-8) nor a recording`, isUsage: false }
   } finally {
     pipe?.close()
   }
@@ -77,8 +51,9 @@ export function isScenarioFile(name: string): boolean {
 
 /**
  * Uses the file's name, or else its start: a recording starts with its header, and a scenario with a comment or a key.
+ * `pipe`: null for a plain file.
  */
-async function detectKind(file: string, pipe: BufferedPipe | null): Promise<Kind> {
+async function detectKind(file: string, pipe: BufferedPipe | null): Promise<'scenario' | 'recording' | 'neither'> {
   if (/\.(?:jsonl|gz)$/.test(file)) return 'recording'
   const firstBytes = pipe?.read(START_BYTES) ?? createReadStream(file, { end: START_BYTES - 1 })
   const start = await buffer(firstBytes).catch(() => Buffer.alloc(0))
@@ -98,6 +73,7 @@ async function startFromScenario(scenario: Scenario): Promise<SimulationStart> {
   ])
   return {
     name: scenario.name,
+    scenario,
     createSimulator: (seed, epochMs) => {
       const simulator = createSimulator(buildWorld(scenario, seed, epochMs))
       simulator.advance(0)
@@ -125,24 +101,26 @@ async function startFromRecording(file: string, pipe: BufferedPipe | null): Prom
     ok: true,
     start: {
       name,
+      scenario: null,
       createSimulator: (seed, epochMs) => simulateRecordedSwarm(initialSwarm, { name, seed, epochMs }),
     },
   }
 }
 
-async function loadBuiltInScenario(name: string): Promise<LoadedScenario> {
+async function loadBuiltInScenario(name: string): Promise<LoadedSimulationStart> {
   const { findBuiltInScenario } = await import('../simulator/scenarios/parse.ts')
   const scenario = findBuiltInScenario(name)
-  if (scenario !== null) return { ok: true, scenario }
+  if (scenario !== null) return { ok: true, start: await startFromScenario(scenario) }
   const names = `use ${SCENARIO_NAMES.join(', ')}; for a file use a name with a / or ending in .yaml or .jsonl`
   const text = `There is no scenario "${name}": ${suggestWord(name, SCENARIO_NAMES, names)}`
   return { ok: false, text, isUsage: true }
 }
 
-async function readScenario(file: string, pipe: BufferedPipe | null): Promise<LoadedScenario> {
+async function readScenario(file: string, pipe: BufferedPipe | null): Promise<LoadedSimulationStart> {
   const read = await readTextFile(file, { maxBytes: MAX_FILE_BYTES, source: pipe?.read() })
   if (!read.ok) return { ok: false, text: `Can't read ${file}: ${read.reason}`, isUsage: false }
   const { parseScenario } = await import('../simulator/scenarios/parse.ts')
   const parsed = parseScenario(read.text, file)
-  return parsed.ok ? parsed : { ok: false, text: parsed.error, isUsage: false }
+  if (parsed.ok) return { ok: true, start: await startFromScenario(parsed.scenario) }
+  return { ok: false, text: parsed.error, isUsage: false }
 }

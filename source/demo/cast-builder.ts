@@ -76,7 +76,8 @@ export async function startCast(
     const shell = program.drawShell()
     if (shell !== null) return shell
     const state = program.state()
-    if (drawn?.state !== state) drawn = { state, frame: await drawTapeFrame(withUi(state, { terminal: capabilities })) }
+    if (drawn?.state !== state)
+      drawn = { state, frame: await drawTapeFrame(withUi(state, { terminal: capabilities }), program.hasRealData) }
     return drawn.frame
   }
 

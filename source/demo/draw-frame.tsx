@@ -14,11 +14,11 @@ export const drawFrame = (state: State): Promise<string> => drawMaskedState(mask
 
 /**
  * Like `drawFrame`, for a tape. Its author has chosen to show the typed texts and the scenario, so commands in them lose
- * only their passwords. A recording has real data, where any argument may be a password.
+ * only their passwords. In real data, any argument may be a password.
  */
-export function drawTapeFrame(state: State): Promise<string> {
+export function drawTapeFrame(state: State, hasRealData: boolean): Promise<string> {
   const typed = maskUserSecrets(state, maskMessage)
-  if (state.settings.source.kind === 'simulator') return drawMaskedState(maskWrittenTexts(typed))
+  if (!hasRealData) return drawMaskedState(maskWrittenTexts(typed))
   const { prompt } = maskWrittenTexts(typed.ui.navigation)
   return drawMaskedState(withNavigation(maskRealTexts(maskUserSecrets(state)), { prompt }))
 }

@@ -32,6 +32,7 @@ export function startProgramOnRecording(options: {
   })
   return startVirtualTimeProgram({
     clock,
+    hasRealData: true,
     state: beginReplay(state),
     perform: terminal => createPerform(NO_ENGINES, terminal, { clock, timeline: replay.timeline }),
     activityCount: () => 0,

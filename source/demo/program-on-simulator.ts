@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { HOUR_MS, SECOND_MS } from '../basics/time-units.ts'
 import { openEngines } from '../connections/engines.ts'
+import type { SimulationStart } from '../connections/load-scenario.ts'
 import { createSessionRecorder } from '../dashboard/features/history/recorder/session-recorder.ts'
 import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import { createPerform } from '../dashboard/runtime/perform.ts'
@@ -12,9 +13,8 @@ import type { ReadLogin } from '../engine/registry/read-login.ts'
 import type { PlanWorker } from '../planning/worker-calls.ts'
 import { createPlanMessageHandler, type PlanWorkerMessage } from '../planning/worker-messages.ts'
 import { createMemorySockets } from '../simulator/server/memory-sockets.ts'
-import { serveSimulation } from '../simulator/server/serve.ts'
+import { serveWorld } from '../simulator/server/serve.ts'
 import type { Simulator } from '../simulator/simulator.ts'
-import type { Scenario } from '../simulator/state/scenario.ts'
 import { explainMissingLogin } from '../swarm/connection/image-lookup.ts'
 import { withDemoDeploys } from './deploy-on-simulator.ts'
 import { createVirtualClock } from './virtual-clock.ts'
@@ -25,7 +25,7 @@ import { startVirtualTimeProgram, type VirtualTimeProgram } from './virtual-time
  * `startAt`, milliseconds since 1970.
  */
 export async function startProgramOnSimulator(options: {
-  readonly scenario: Scenario
+  readonly start: SimulationStart
   readonly seed: number
   readonly speed: number
   readonly startAt: number
@@ -39,16 +39,15 @@ export async function startProgramOnSimulator(options: {
   readonly isRecorded?: boolean
   readonly observe?: Observe
 }): Promise<VirtualTimeProgram & { readonly simulator: Simulator }> {
-  const { scenario, seed, speed, startAt, columns, rows, observe } = options
+  const { start, seed, speed, startAt, columns, rows, observe } = options
   await preloadModules()
   const clock = createVirtualClock(startAt)
   const sockets = createMemorySockets()
-  const { simulator, ...simulation } = await serveSimulation({
-    scenario,
+  const simulator = start.createSimulator(seed, startAt)
+  const simulation = await serveWorld(simulator, {
     seed,
     speed,
     directory: SOCKET_DIRECTORY,
-    epochMs: startAt,
     clock,
     sockets: sockets.backend,
   })
@@ -56,7 +55,7 @@ export async function startProgramOnSimulator(options: {
   const endpoints = (managers.length > 0 ? managers : simulation.sockets).map(
     ({ path }) => ({ kind: 'unix', name: `unix://${path}`, context: '', path }) as const,
   )
-  const source = { kind: 'simulator', name: scenario.name, endpoints, close: simulation.close } as const
+  const source = { kind: 'simulator', name: start.name, endpoints, close: simulation.close } as const
   const engines = openEngines(source, { clock, connect: sockets.connect })
   const history = createSessionRecorder(HISTORY_LIMITS)
   // A large reading reaches the worker in many turns of the event loop. Time must not pass meanwhile.
@@ -72,6 +71,7 @@ export async function startProgramOnSimulator(options: {
   }
   const program: VirtualTimeProgram = startVirtualTimeProgram({
     clock,
+    hasRealData: start.scenario === null,
     state: createInitialState({
       settings: {
         ...engines.connectionSettings(),

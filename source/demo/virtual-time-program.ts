@@ -18,6 +18,8 @@ export type VirtualTimeProgram = {
   /** The running loop and its clock, for a view that draws its own frames. */
   readonly loop: SwitchedProgram
   readonly clock: Clock
+  /** Whether the program shows a recording or a copy of its swarm, and not a scenario. */
+  readonly hasRealData: boolean
   /** Prepares the effects of a second program for the virtual time. */
   readonly adapt: (perform: Perform) => Perform
   readonly state: () => State
@@ -44,6 +46,7 @@ export type VirtualTimeProgram = {
  */
 export function startVirtualTimeProgram(options: {
   readonly clock: VirtualClock
+  readonly hasRealData: boolean
   readonly state: State
   readonly perform: (terminal: ProgramTerminal) => Perform
   readonly activityCount: () => number
@@ -52,7 +55,7 @@ export function startVirtualTimeProgram(options: {
   readonly whenObserverDone?: () => Promise<void>
   readonly close: () => Promise<void>
 }): VirtualTimeProgram {
-  const { clock, state, activityCount, observe, whenObserverDone, close } = options
+  const { clock, hasRealData, state, activityCount, observe, whenObserverDone, close } = options
   let clipboard = ''
   let hasQuit = false
   const shell = createDemoShell()
@@ -92,6 +95,7 @@ export function startVirtualTimeProgram(options: {
     loop: program,
     adapt,
     clock,
+    hasRealData,
     state: program.state,
     now: clock.now,
     dispatch: async event => {

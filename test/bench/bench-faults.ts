@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { SYSTEM_CLOCK } from '../../source/basics/clock.ts'
-import { loadScenario } from '../../source/connections/load-scenario.ts'
+import { loadSimulationStart } from '../../source/connections/load-scenario.ts'
 import { createMemorySockets } from '../../source/simulator/server/memory-sockets.ts'
-import { serveSimulation } from '../../source/simulator/server/serve.ts'
+import { serveWorld } from '../../source/simulator/server/serve.ts'
 import { seedRandom } from '../../source/simulator/state/random.ts'
 import { LOOKING } from '../end-to-end/long-runs/faults/person.ts'
 import { startFaultProxy } from '../helpers/servers/fault-proxy.ts'
@@ -33,15 +33,12 @@ async function meetFaults(name: string): Promise<{ readonly spoiled: number; rea
   writeFileSync(pauses, '')
   const random = seedRandom(1)
   const sockets = createMemorySockets()
-  const loaded = await loadScenario(name)
+  const loaded = await loadSimulationStart(name)
   if (!loaded.ok) throw new Error(loaded.text)
-  const { scenario } = loaded
-  const simulation = await serveSimulation({
-    scenario,
+  const simulation = await serveWorld(loaded.start.createSimulator(1, Date.now()), {
     seed: 1,
     speed: 1,
     directory: '/swarm',
-    epochMs: Date.now(),
     sockets: sockets.backend,
   })
   const connect = () => sockets.connect(simulation.sockets[0]?.path ?? '')

@@ -3,8 +3,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { loadConfiguration } from '../../source/cli/configuration/load-configuration.ts'
-import { loadScenario } from '../../source/connections/load-scenario.ts'
 import { readStackSection } from '../../source/files/stack-files.ts'
+import { loadScenario } from '../helpers/load-scenario.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 
 // `render-tape.test.ts` renders a tape in UTF-16 with CRLF.
@@ -17,7 +17,7 @@ const VARIANTS = {
 }
 
 for (const [kind, sample, read] of [
-  ['a scenario', 'test/stored/inputs/scenario.yaml', async file => (await loadScenario(file)).scenario],
+  ['a scenario', 'test/stored/inputs/scenario.yaml', loadScenario],
   ['a stack file', 'media/demos/stack.yml', async file => (await readStackSection(file, 'services'))[0]],
   [
     'a configuration',

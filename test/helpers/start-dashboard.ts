@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { SYSTEM_CLOCK } from '../../source/basics/clock.ts'
 import { type Engines, openEngines } from '../../source/connections/engines.ts'
 import type { Source } from '../../source/connections/find-source.ts'
-import { loadScenario } from '../../source/connections/load-scenario.ts'
+import { loadSimulationStart } from '../../source/connections/load-scenario.ts'
 import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { createPerform } from '../../source/dashboard/runtime/perform.ts'
 import { type Observe, startProgram } from '../../source/dashboard/runtime/program.ts'
@@ -91,9 +91,9 @@ type Sized = Options & Required<Pick<Options, 'columns' | 'rows' | 'preferences'
 type Started = VirtualTimeProgram & { readonly simulator?: Simulator; readonly engines?: Engines }
 
 async function startOnScenario(name: string, options: Sized): Promise<Started> {
-  const loaded = await loadScenario(name)
+  const loaded = await loadSimulationStart(name)
   assert.ok(loaded.ok)
-  return startProgramOnSimulator({ scenario: loaded.scenario, seed: 1, speed: 1, startAt: NOW, ...options })
+  return startProgramOnSimulator({ start: loaded.start, seed: 1, speed: 1, startAt: NOW, ...options })
 }
 
 function startOnEngines({ source, activityCount = () => 0, ...dependencies }: OwnEngines, options: Sized): Started {
@@ -110,7 +110,10 @@ function startOnEngines({ source, activityCount = () => 0, ...dependencies }: Ow
   const perform = (terminal: ProgramTerminal) =>
     createPerform(engines, terminal, { ...dependencies, startPlanWorker: createSynchronousPlanWorker })
   const parts = { state, perform, observe, activityCount, close: engines.close }
-  return { ...(clock === undefined ? startInRealTime(parts) : startVirtualTimeProgram({ ...parts, clock })), engines }
+  return {
+    ...(clock === undefined ? startInRealTime(parts) : startVirtualTimeProgram({ ...parts, clock, hasRealData: true })),
+    engines,
+  }
 }
 
 type Parts = Omit<Parameters<typeof startVirtualTimeProgram>[0], 'clock'>

@@ -9,7 +9,7 @@ import { reportRecording } from '../../source/cli/commands/run-report.ts'
 import { formatConfig } from '../../source/cli/configuration/format-config.ts'
 import { loadConfiguration } from '../../source/cli/configuration/load-configuration.ts'
 import { resolveOptions } from '../../source/cli/configuration/resolve-options.ts'
-import { loadScenario, loadSimulationStart } from '../../source/connections/load-scenario.ts'
+import { loadSimulationStart } from '../../source/connections/load-scenario.ts'
 import { openReplay } from '../../source/dashboard/entry-points/open-replay.ts'
 import type { Timeline } from '../../source/dashboard/features/history/replay/timeline.ts'
 import { loadMaintenance } from '../../source/dashboard/runtime/maintenance-files.ts'
@@ -488,7 +488,7 @@ for (const name of ['inputs/all-settings', 'inputs/node-rules']) {
 }
 
 test('a scenario has its machines, images, services and what happens', async () => {
-  const loaded = await loadScenario(stored('inputs/scenario.yaml'))
+  const loaded = await loadSimulationStart(stored('inputs/scenario.yaml'))
   assert.ok(loaded.ok, loaded.ok ? '' : loaded.text)
   // Names that the program uses for `log-first`, `log-last`, the actions on machines and the timeline.
   const expected = read('inputs/scenario.json')
@@ -496,7 +496,7 @@ test('a scenario has its machines, images, services and what happens', async () 
     .replaceAll('"lastWords"', '"lastLines"')
     .replaceAll('"strike-machine"', '"change-machine"')
     .replaceAll('"script":', '"timeline":')
-  assertKept(loaded.scenario, JSON.parse(expected), 'scenario')
+  assertKept(loaded.start.scenario, JSON.parse(expected), 'scenario')
 })
 
 test('a tape has its settings and its keys', () => {

@@ -21,7 +21,7 @@ export type TapeOutput = { readonly place: TapePlace; readonly file: string; rea
 export type TapePlace = { readonly file: string; readonly line: number; readonly column: number }
 
 export type TapeSettings = PixelSettings & {
-  /** The name of a built-in scenario, or a file. */
+  /** The name of a built-in scenario, or the file of a scenario or of a recording to simulate. */
   readonly scenario: string
   /** The place in the tape that chooses the scenario. Null for the default scenario. */
   readonly scenarioPlace: TapePlace | null

@@ -1,8 +1,6 @@
 import { join, resolve } from 'node:path'
 import { type Clock, SYSTEM_CLOCK } from '../../basics/clock.ts'
-import { buildWorld } from '../scenarios/build-world.ts'
-import { createSimulator, type Simulator } from '../simulator.ts'
-import type { Scenario } from '../state/scenario.ts'
+import type { Simulator } from '../simulator.ts'
 import type { World } from '../state/world.ts'
 import { createControlHandler } from './control.ts'
 import { createMachineSockets } from './machine-sockets.ts'
@@ -30,8 +28,13 @@ type MachineSocket = {
 }
 
 /**
- * Serves the world of a simulator and continues its time. `seed` is only reported on `control.sock`. `clock` and
- * `sockets` replace the real clock and the unix sockets. Throws a `ListenError` if a socket cannot be created.
+ * Serves the world of a simulator and continues its time. Each machine serves the Docker Engine API on the unix socket
+ * `DIRECTORY/<machine>.sock`. `DIRECTORY/control.sock` controls the simulation. Throws a `ListenError` if a socket
+ * cannot be created.
+ *
+ * - `speed`: simulated seconds per real second.
+ * - `seed`: only reported on `control.sock`.
+ * - `clock`, `sockets`: replace the real clock and the unix sockets.
  */
 export async function serveWorld(
   simulator: Simulator,
@@ -105,28 +108,4 @@ function addControlLabel(world: World, control: string): void {
   for (const machine of Object.values(world.machines)) {
     machine.engineLabels = { ...machine.engineLabels, 'swarmtop.control': control }
   }
-}
-
-/**
- * Starts a simulated swarm after the history of its scenario. Each machine serves the Docker Engine API on the unix
- * socket `DIRECTORY/<machine>.sock`. `DIRECTORY/control.sock` controls the simulation. Throws a `ListenError` if a
- * socket cannot be created.
- *
- * - `speed`: simulated seconds per real second.
- * - `epochMs`: the current wall clock time, in milliseconds since 1970.
- * - `clock`, `sockets`: as in `serveWorld`.
- */
-export async function serveSimulation(options: {
-  readonly scenario: Scenario
-  readonly seed: number
-  readonly speed: number
-  readonly directory: string
-  readonly epochMs: number
-  readonly clock?: Clock
-  readonly sockets?: SocketBackend
-}): Promise<Simulation & { readonly simulator: Simulator }> {
-  const { scenario, seed, epochMs } = options
-  const simulator = createSimulator(buildWorld(scenario, seed, epochMs))
-  simulator.advance(0)
-  return { ...(await serveWorld(simulator, options)), simulator }
 }

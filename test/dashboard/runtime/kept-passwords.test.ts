@@ -491,7 +491,7 @@ for (const [way, steps] of Object.entries(WAYS_TO_EDIT)) {
       const kept =
         (await drawFrame(redactState(app.state))) + JSON.stringify([recorded, app.state.ui.navigation.commandHistory])
       for (const secret of [STORED, TYPED]) assertNoPassword(kept, secret, `the step ${step}`)
-      assertNoPassword(await drawTapeFrame(app.state), STORED, `the picture of a tape after ${step}`)
+      assertNoPassword(await drawTapeFrame(app.state, false), STORED, `the picture of a tape after ${step}`)
     }
     assert.ok(seen.includes(STORED) && seen.includes(TYPED), seen)
   })
@@ -502,7 +502,7 @@ test('the picture of a tape has no password that is typed as a variable', async 
     const { app, press, fill } = startEditSession()
     await press('e')
     fill('Variables', text)
-    assertNoPassword(await drawTapeFrame(app.state), TYPED, text)
-    assertNoPassword(await drawTapeFrame(app.press('down').type(TYPED).state), TYPED, `the row of ${text}`)
+    assertNoPassword(await drawTapeFrame(app.state, false), TYPED, text)
+    assertNoPassword(await drawTapeFrame(app.press('down').type(TYPED).state, false), TYPED, `the row of ${text}`)
   }
 })

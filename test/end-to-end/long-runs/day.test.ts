@@ -3,15 +3,14 @@ import { describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { assertNever } from '../../../source/basics/assert-never.ts'
 import { MINUTE_MS } from '../../../source/basics/time-units.ts'
-import { loadScenario } from '../../../source/connections/load-scenario.ts'
 import type { Event } from '../../../source/dashboard/runtime/program.ts'
 import { liveStateOf } from '../../../source/dashboard/state/live-state.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'
-import type { Scenario } from '../../../source/simulator/state/scenario.ts'
 import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
 import { monkey, type UserAction } from '../../helpers/dashboard/monkey.ts'
+import { loadScenario } from '../../helpers/load-scenario.ts'
 import { trackListeners } from '../../helpers/process/live-listeners.ts'
 import { SEED } from '../../helpers/properties.ts'
 import { clickTargetsOf } from '../../helpers/rendering/click-targets.tsx'
@@ -27,7 +26,7 @@ const DAY_SCENARIO = fileURLToPath(new URL('../../bench/day.yaml', import.meta.u
 
 describe('with a monkey at the keys', () => {
   test('a day leaves every frame whole, and nothing in the state that grows on after its first half', async () => {
-    const scenario = await dayScenario()
+    const scenario = await loadScenario(DAY_SCENARIO)
     const swarm = driveSwarm(createSimulator(buildWorld(scenario, SEED, START)), 'm1')
     const day = new AppOnSwarm(swarm, { machines: ['m1', 'm2', 'm3'] })
     const deeds = monkey(SEED)
@@ -95,12 +94,6 @@ const MAX_SOCKETS = 2 * (3 * 5 + 1)
 
 /** With these, time would stand still, or go on at another pace. */
 const KEYS_OF_TIME = ['\\', '[', ']', '.']
-
-async function dayScenario(): Promise<Scenario> {
-  const loaded = await loadScenario(DAY_SCENARIO)
-  assert.ok(loaded.ok)
-  return loaded.scenario
-}
 
 function perform(day: AppOnSwarm, deed: UserAction): void {
   if (deed.kind === 'rest') day.app.now += deed.ms

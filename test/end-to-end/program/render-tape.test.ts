@@ -310,7 +310,8 @@ describe('swarmtop render', () => {
     const picture = write('public.txt', '')
     const recording = new URL('../../../media/demos/incident.jsonl', import.meta.url).pathname
     const cast = write('real.cast', '{"version":2,"width":80,"height":24}\n[0,"o","x"]\n')
-    for (const input of [write('real.tape', `Set Recording "${recording}"\nSleep 1s`), cast]) {
+    const tapes = ['Recording', 'Scenario'].map(name => write(`${name}.tape`, `Set ${name} "${recording}"\nSleep 1s`))
+    for (const input of [...tapes, cast]) {
       chmodSync(picture, 0o644)
       assert.equal((await swarmtop(['render', input, '--output', picture]).run()).code, 0)
       assert.equal(statSync(picture).mode & 0o777, 0o600, input)

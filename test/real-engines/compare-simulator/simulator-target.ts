@@ -4,8 +4,10 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { openControl } from '../../../source/engine/open-control.ts'
 import type { ControlResult } from '../../../source/engine/simulation-control.ts'
+import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
 import { parseScenario } from '../../../source/simulator/scenarios/parse.ts'
-import { serveSimulation } from '../../../source/simulator/server/serve.ts'
+import { serveWorld } from '../../../source/simulator/server/serve.ts'
+import { createSimulator } from '../../../source/simulator/simulator.ts'
 import type { ApiMachine } from '../../../source/swarm/api/simulation.ts'
 import { waitFor } from '../../helpers/process/wait-for.ts'
 import { isAnswering } from '../lab/engine.ts'
@@ -35,8 +37,9 @@ export async function startSimulatorTarget(seed = 1): Promise<SimulatorTarget> {
   const parsed = parseScenario(SCENARIO, 'five-blank.yaml')
   if (!parsed.ok) throw new Error(parsed.error)
   const directory = mkdtempSync(join(tmpdir(), 'swarmtop-target-'))
-  const options = { scenario: parsed.scenario, seed, speed: 1, directory, epochMs: Date.now() }
-  const simulation = await serveSimulation(options)
+  const simulator = createSimulator(buildWorld(parsed.scenario, seed, Date.now()))
+  simulator.advance(0)
+  const simulation = await serveWorld(simulator, { seed, speed: 1, directory })
   const control = openControl(simulation.control)
   const socket = (machine: string): string => join(directory, `${machine}.sock`)
   const readMachines = async (): Promise<readonly ApiMachine[]> => demand(await control.readState(limit())).machines

@@ -5,8 +5,8 @@ import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import Docker from 'dockerode'
-import { findBuiltInScenario } from '../../../source/simulator/scenarios/parse.ts'
-import { type Simulation, serveSimulation, serveWorld } from '../../../source/simulator/server/serve.ts'
+import { loadSimulationStart } from '../../../source/connections/load-scenario.ts'
+import { type Simulation, serveWorld } from '../../../source/simulator/server/serve.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
@@ -122,10 +122,10 @@ test('only a socket that no process uses is replaced', async context => {
   await simulation.close()
 })
 
-function serveQuietDay(directory: string): Promise<Simulation> {
-  const scenario = findBuiltInScenario('quiet-day')
-  assert.ok(scenario)
-  return serveSimulation({ scenario, seed: 1, speed: 1, epochMs: Date.UTC(2026, 10, 21, 12), directory })
+async function serveQuietDay(directory: string): Promise<Simulation> {
+  const loaded = await loadSimulationStart('quiet-day')
+  assert.ok(loaded.ok)
+  return serveWorld(loaded.start.createSimulator(1, Date.UTC(2026, 10, 21, 12)), { seed: 1, speed: 1, directory })
 }
 
 /** dockerode's types require more fields than the API does. */

@@ -25,8 +25,8 @@ export type RenderError = {
   readonly text: string
 }
 
-/** `isSimulated`: the file shows a scenario, so it has no data of a real swarm. */
-export type PreparedFile = OutputName & { readonly demo: Demo; readonly isSimulated: boolean }
+/** `hasRealData`: false only if the file shows a scenario. */
+export type PreparedFile = OutputName & { readonly demo: Demo; readonly hasRealData: boolean }
 
 /** `isFromTape`: the tape names the file. Its folder is then created, as in VHS. */
 export type OutputName = { readonly file: string; readonly kind: OutputKind; readonly isFromTape: boolean }

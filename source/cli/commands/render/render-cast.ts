@@ -55,7 +55,7 @@ export async function renderCast(
     settings: { ...DEFAULT_PIXEL_SETTINGS, fontSize },
     stillFraction: null,
   }
-  return { ok: true, files: outputs.map(output => ({ ...output, demo, isSimulated: false })), notices }
+  return { ok: true, files: outputs.map(output => ({ ...output, demo, hasRealData: true })), notices }
 }
 
 async function* reportProgress(events: AsyncIterable<CastEvent>, showProgress: ShowProgress): AsyncIterable<CastEvent> {

@@ -1,6 +1,6 @@
 import { dirname, isAbsolute, join } from 'node:path'
 import { isSameData } from '../../../basics/objects.ts'
-import { isScenarioFile, loadScenario } from '../../../connections/load-scenario.ts'
+import { isScenarioFile, loadSimulationStart } from '../../../connections/load-scenario.ts'
 import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from '../../../dashboard/state/terminal-size.ts'
 import type { TypedCommand } from '../../../demo/cast-builder.ts'
 import { type Demo, hasPixels, type OutputKind } from '../../../demo/output-files.ts'
@@ -74,7 +74,7 @@ async function runInEachSize(
   const files = [
     ...listFiles(pixelRun ?? run, names, appearance).filter(({ kind }) => hasPixels(kind)),
     ...listFiles(run, names, appearance).filter(({ kind }) => !hasPixels(kind)),
-  ].map(output => ({ ...output, isSimulated: tape.settings.recording === null }))
+  ].map(output => ({ ...output, hasRealData: run.hasRealData }))
   notices.push(...run.notices, ...(pixelRun?.notices ?? []))
   if (pixels.notice !== null && kinds.some(hasPixels)) notices.push(`${file}: ${pixels.notice}`)
   return { ok: true, files, notices: [...new Set(notices)] }
@@ -89,7 +89,10 @@ const applyFlags = ({ settings, ...tape }: Tape, { showsKeys, fontSize }: Render
   settings: { ...settings, showsKeys: showsKeys || settings.showsKeys, fontSize: fontSize ?? settings.fontSize },
 })
 
-type TapeRun = Omit<PlayedTape & { ok: true }, 'notices'> & { readonly notices: readonly string[] }
+type TapeRun = Omit<PlayedTape & { ok: true }, 'notices'> & {
+  readonly notices: readonly string[]
+  readonly hasRealData: boolean
+}
 
 async function runTape(
   tape: Tape,
@@ -104,14 +107,15 @@ async function runTape(
   )
   showProgress(null)
   if (!played.ok) return { ok: false, errorKind: 'failed', text: played.text }
-  return { ...played, notices: [...started.notices, ...played.notices.map(formatTapeMessage)] }
+  const notices = [...started.notices, ...played.notices.map(formatTapeMessage)]
+  return { ...played, notices, hasRealData: started.program.hasRealData }
 }
 
 function listFiles(
   { cast, lastScreen, screenshots }: TapeRun,
   names: readonly OutputName[],
   appearance: Pick<Demo, 'settings' | 'stillFraction'>,
-): readonly Omit<PreparedFile, 'isSimulated'>[] {
+): readonly Omit<PreparedFile, 'hasRealData'>[] {
   const demo = { ...appearance, cast, readLastScreen: async () => lastScreen }
   return [
     ...names.map(name => ({ ...name, demo })),
@@ -145,9 +149,9 @@ async function startProgramFor(
     const notices = replay.notices.filter(notice => !replay.printedNotices.has(notice))
     return { ok: true, program: startProgramOnRecording({ ...options, replay }), notices }
   }
-  const loaded = await loadScenario(isScenarioFile(scenario) ? await findFile(scenario, file) : scenario)
+  const loaded = await loadSimulationStart(isScenarioFile(scenario) ? await findFile(scenario, file) : scenario)
   if (loaded.ok)
-    return { ok: true, program: await startProgramOnSimulator({ ...options, scenario: loaded.scenario }), notices: [] }
+    return { ok: true, program: await startProgramOnSimulator({ ...options, start: loaded.start }), notices: [] }
   // An error in the scenario's file already contains its place in that file.
   return { ok: false, text: loaded.isUsage ? atPlace(scenarioPlace, loaded.text) : loaded.text }
 }

@@ -53,10 +53,10 @@ async function checkFile({ file, kind, isFromTape }: OutputName): Promise<string
 
 /** A picture of real data is private even if it replaces a public one, which may have shown a simulation. */
 async function saveFile(
-  { file, isFromTape, isSimulated }: PreparedFile,
+  { file, isFromTape, hasRealData }: PreparedFile,
   content: AsyncIterable<string | Uint8Array>,
 ): Promise<string | null> {
-  const reason = await replaceFile(file, content, { makesFolder: isFromTape, isPublic: isSimulated })
+  const reason = await replaceFile(file, content, { makesFolder: isFromTape, isPublic: !hasRealData })
   eraseProgress()
   if (reason === null) process.stdout.write(`${visibleText(file)} ${formatFileSize((await stat(file)).size)}\n`)
   return reason

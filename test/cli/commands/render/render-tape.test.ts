@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { EMPTY_RECORDED_STATE } from '../../../../source/recording/record-state.ts'
@@ -39,6 +40,7 @@ test('a tape reports the lines of its recording that a newer version wrote', asy
   assert.match(rendered.ok ? rendered.notices.join('\n') : rendered.text, /^Skipped 1 line that a newer version/)
 })
 
+const INCIDENT = 'media/demos/incident.jsonl'
 const SMALL = 'Set Columns 80\nSet Rows 24\nSet FontSize 12\n'
 
 async function renderText(context, text: string, outputs: readonly string[] = [], flags: readonly string[] = []) {
@@ -229,32 +231,46 @@ Enter\nSleep 4s\nType "y"\nWait+Screen@120s /monitoring left/`
   assert.doesNotMatch(files['all.cast'].content, /hunter/)
 })
 
-test('no planted password of a recording is in its demo, and a mask shows each gap', async context => {
-  const errors = [
-    'starting container failed: exec: "backup -k PLANTED1 --to nas": executable file not found in $PATH',
-    'hook: htpasswd -b users admin PLANTED2: exit status 2',
-    'dial postgres://shop:PLANTED3@db/shop: refused',
-  ]
-  const labels = { 'backup.command': 'mysqldump --opt PLANTED4', 'db.password': 'PLANTED5' }
-  const reading = apiReading({
-    nodes: [apiManager('m1', { isLeader: true })],
-    services: [apiService({ name: 'api', labels: { 'backup.command': 'C', 'db.password': 'P' } })],
-    tasks: [0, 1, 2].map(n =>
-      apiTask({ service: 'api', slot: 1, node: 'm1', state: 'failed', error: `E${n}`, createdAgoMs: 9000 + n }),
-    ),
+for (const setting of ['Recording', 'Scenario'])
+  test(`no planted password of a recording is in a demo with Set ${setting}, and a mask shows each gap`, async context => {
+    const errors = [
+      'starting container failed: exec: "backup -k PLANTED1 --to nas": executable file not found in $PATH',
+      'hook: htpasswd -b users admin PLANTED2: exit status 2',
+      'dial postgres://shop:PLANTED3@db/shop: refused',
+    ]
+    const labels = { 'backup.command': 'mysqldump --opt PLANTED4', 'db.password': 'PLANTED5' }
+    const reading = apiReading({
+      nodes: [apiManager('m1', { isLeader: true })],
+      services: [apiService({ name: 'api', labels: { 'backup.command': 'C', 'db.password': 'P' } })],
+      tasks: [0, 1, 2].map(n =>
+        apiTask({ service: 'api', slot: 1, node: 'm1', state: 'failed', error: `E${n}`, createdAgoMs: 9000 + n }),
+      ),
+    })
+    // The recorder masks too, so the passwords are planted in its result.
+    const text = textOf([headerLine(), fullLine(recordedState(reading, null))])
+      // A simulation needs IDs of letters and digits.
+      .replace(/(?<=")(?:node|service|task)-[\w.-]+/g, id => id.replace(/\W/g, ''))
+      .replace(/"E(\d)"/g, (_, n) => JSON.stringify(errors[n]))
+      .replace(/"(backup.command|db.password)":"[^"]*"/g, (_, name) => `"${name}":"${labels[name]}"`)
+    assert.equal(new Set(text.match(/PLANTED\d/g)).size, 5)
+    const recording = folderWith(context, { 'real.jsonl': text })('real.jsonl')
+    const keys = ['1', 'w', '3', 'i', '4', 'i', '7', '!'].map(key => `Type "${key}"\nSleep 1s`).join('\n')
+    const typed = ':exec api ps -e'
+    const tape = `Set ${setting} "${recording}"\nSet Columns 160\nSet Rows 60\nSleep 1s\n${keys}\nType "${typed}"`
+    const { files } = await renderText(context, tape, ['all.cast', 'all.svg', 'last.txt'])
+    for (const { content } of Object.values(files)) assert.doesNotMatch(content, /PLANTED/)
+    for (const masked of ['"backup •••"', 'htpasswd •••', 'shop:•••@db', 'mysqldump •••'])
+      assert.ok(files['all.cast'].content.replaceAll('\\"', '"').includes(masked), masked)
+    assert.ok(files['last.txt'].content.includes(typed))
   })
-  // The recorder masks too, so the passwords are planted in its result.
-  const text = textOf([headerLine(), fullLine(recordedState(reading, null))])
-    .replace(/"E(\d)"/g, (_, n) => JSON.stringify(errors[n]))
-    .replace(/"(backup.command|db.password)":"[^"]*"/g, (_, name) => `"${name}":"${labels[name]}"`)
-  assert.equal(new Set(text.match(/PLANTED\d/g)).size, 5)
-  const recording = folderWith(context, { 'real.jsonl': text })('real.jsonl')
-  const keys = ['1', 'w', '3', 'i', '4', 'i', '7', '!'].map(key => `Type "${key}"\nSleep 1s`).join('\n')
-  const typed = ':exec api ps -e'
-  const tape = `Set Recording "${recording}"\nSet Columns 160\nSet Rows 60\nSleep 1s\n${keys}\nType "${typed}"`
-  const { files } = await renderText(context, tape, ['all.cast', 'all.svg', 'last.txt'])
-  for (const { content } of Object.values(files)) assert.doesNotMatch(content, /PLANTED/)
-  for (const masked of ['"backup •••"', 'htpasswd •••', 'shop:•••@db', 'mysqldump •••'])
-    assert.ok(files['all.cast'].content.replaceAll('\\"', '"').includes(masked), masked)
-  assert.ok(files['last.txt'].content.includes(typed))
+
+test('Set Scenario simulates an export next to the tape, with the same result each time', async context => {
+  const path = folderWith(context, {
+    'copy.jsonl': readFileSync(INCIDENT),
+    'a.tape': 'Set Scenario copy.jsonl\nSleep 2s',
+  })
+  const render = async () => (await renderOrFail(path('a.tape'), ['a.txt'])).files[0].content
+  const screen = await render()
+  assert.match(screen, /copy +SIMULATION.*Ready/s)
+  assert.equal(await render(), screen)
 })
