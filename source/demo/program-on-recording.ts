@@ -1,5 +1,5 @@
 import { NO_ENGINES, type Replay } from '../dashboard/entry-points/open-replay.ts'
-import { beginReplay } from '../dashboard/features/history/seek.ts'
+import { beginReplay, withPast } from '../dashboard/features/history/seek.ts'
 import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import { createPerform } from '../dashboard/runtime/perform.ts'
 import { createInitialState, DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
@@ -10,12 +10,13 @@ import { startVirtualTimeProgram, type VirtualTimeProgram } from './virtual-time
 /** Starts the dashboard on a recording, with a virtual clock that begins at `startAt`, milliseconds since 1970. */
 export function startProgramOnRecording(options: {
   readonly replay: Replay
+  readonly speed: number
   readonly startAt: number
   readonly columns: number
   readonly rows: number
   readonly preferences: Partial<Preferences>
 }): VirtualTimeProgram {
-  const { replay, startAt, columns, rows } = options
+  const { replay, speed, startAt, columns, rows } = options
   const clock = createVirtualClock(startAt)
   const state = createInitialState({
     settings: {
@@ -33,7 +34,7 @@ export function startProgramOnRecording(options: {
   return startVirtualTimeProgram({
     clock,
     hasRealData: true,
-    state: beginReplay(state),
+    state: withPast(beginReplay(state), { speed }),
     perform: terminal => createPerform(NO_ENGINES, terminal, { clock, timeline: replay.timeline }),
     activityCount: () => 0,
     close: async () => {},

@@ -29,7 +29,7 @@ export type TapeSettings = PixelSettings & {
   readonly recording: string | null
   readonly recordingPlace: TapePlace | null
   readonly seed: number
-  /** Simulated seconds of the swarm per second of the demo. */
+  /** Seconds of the simulation or of the replay per second of the demo. */
   readonly speed: number
   /** The time on the dashboard's clock when the demo begins, milliseconds since 1970. */
   readonly startAt: number
