@@ -122,5 +122,19 @@ async function readScenario(file: string, pipe: BufferedPipe | null): Promise<Lo
   const { parseScenario } = await import('../simulator/scenarios/parse.ts')
   const parsed = parseScenario(read.text, file)
   if (parsed.ok) return { ok: true, start: await startFromScenario(parsed.scenario) }
-  return { ok: false, text: parsed.error, isUsage: false }
+  const advice = 'to run it on a simulation, start swarmtop --simulate and use :deploy'
+  const text = isStackFile(read.text) ? `${file} is a stack file, not a scenario: ${advice}` : parsed.error
+  return { ok: false, text, isUsage: false }
 }
+
+/**
+ * Whether the text has services, and only keys of a stack file. A scenario also has `machines`. Searches the text,
+ * because `parseYaml` refuses the anchors that many stack files have.
+ */
+function isStackFile(text: string): boolean {
+  const keys = Array.from(text.matchAll(TOP_LEVEL_KEY), ([, key = '']) => key)
+  return keys.includes('services') && keys.every(key => STACK_FILE_KEY.test(key))
+}
+
+const TOP_LEVEL_KEY = /^["']?([\w.-]+)["']? *:/gm
+const STACK_FILE_KEY = /^(?:version|name|include|services|networks|volumes|secrets|configs|x-.*)$/

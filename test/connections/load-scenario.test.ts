@@ -162,3 +162,22 @@ test('a file that cannot be simulated is refused with the reason', async context
   assert.match(await failToLoad('nowhere.jsonl', withoutNodes), /^\/nowhere\.jsonl has no nodes with valid IDs/)
   assert.match(await failToLoad('torn.gz', gzipSync('{"kind"').subarray(0, 12)), /^\/torn\.gz /)
 })
+
+for (const [name, text, isStack] of [
+  ['only services', 'services:\n  web: { image: nginx }', true],
+  ['a version and volumes', '# Shop\nversion: "3.8"\n"services":\n  web:\n    deploy: {}\nvolumes:\n  data:', true],
+  ['anchors', 'x-base: &base\n  image: nginx\nservices:\n  web: *base\nnetworks: {}', true],
+  ['machines and an error', 'machines: [{ name: m1 }]\nservices:\n  web: { image: nginx, deploy: {} }', false],
+  ['a misspelled key', 'machine: [{ name: m1 }]\nservices:\n  web: { image: nginx }', false],
+  ['no services', 'name: shop\nnetworks: [back]', false],
+] as const) {
+  test(`a file with ${name} is ${isStack ? '' : 'not '}called a stack file`, async context => {
+    const file = join(temporaryFolder(context), 'shop.yml')
+    writeFileSync(file, text)
+    const loaded = await loadSimulationStart(file)
+    assert.ok(!loaded.ok)
+    const sentence = `${file} is a stack file, not a scenario: to run it on a simulation, start swarmtop --simulate and use :deploy`
+    if (isStack) assert.equal(loaded.text, sentence)
+    else assert.match(loaded.text, /shop\.yml:\d+:\d+: /)
+  })
+}
