@@ -3,7 +3,7 @@ import { formatList } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { PacketKind } from '../rules/network-probe.ts'
-import { GOSSIP_PORT, MTU_OPTION } from '../rules/overlay.ts'
+import { GOSSIP_PORT, MTU_OPTION, needsAllIngressPorts } from '../rules/overlay.ts'
 import { formatNodeList } from './network-check.ts'
 import { listSortedNames, type NetworkFault } from './network-fault.ts'
 
@@ -82,8 +82,14 @@ const LOST_UPDATE = `an update over port ${GOSSIP_PORT} was probably lost`
 const PING_HEADER_BYTES = 28
 
 function explainPort(fault: NetworkFault & { readonly kind: 'port' }): Pick<FaultExplanation, 'cause' | 'fix'> {
-  const { port, dataPathPort, isRefused } = fault
+  const { port, dataPathPort, isRefused, nodes } = fault
   const fix = `check the firewall for ${port}/tcp, and the target port of the service`
+  const mayBeUnpublished = dataPathPort !== null && nodes.some(node => needsAllIngressPorts(node.engineVersion))
+  if (isRefused && mayBeUnpublished)
+    return {
+      cause: 'refused: no task listens, a firewall rejects it, or another program holds a port of the service',
+      fix: `${fix}. If Docker logs "failed to program ingress ports", free the port that it names`,
+    }
   if (isRefused) return { cause: 'refused: no task listens, or a firewall rejects it', fix }
   if (dataPathPort === null) return { cause: 'no reply: a firewall probably drops it', fix }
   return {

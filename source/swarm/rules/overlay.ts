@@ -41,4 +41,11 @@ export function hasDeviantEncryption(version: string): boolean {
 export const isEncryptionIncompatible = (one: string, other: string): boolean =>
   RELEASE.test(one) && RELEASE.test(other) && hasDeviantEncryption(one) !== hasDeviantEncryption(other)
 
+/**
+ * Whether the engine publishes no ingress port of a service if another program holds one of them.
+ * Source: moby/moby daemon/libnetwork/service_linux.go (addIngressPorts)
+ */
+export const needsAllIngressPorts = (version: string): boolean =>
+  RELEASE.test(version) && compareNaturally(version, '29.8') >= 0
+
 const RELEASE = /^[1-9]\d*\.\d+\.\d+/

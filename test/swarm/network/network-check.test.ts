@@ -303,3 +303,22 @@ for (const [mode, answer, expected] of [
     assert.match(explainNetworkFault(judgePorts(tried, 'n1').faults[0]).fix, expected)
   })
 }
+
+for (const [mode, answer, version, isSuspected] of [
+  ['ingress', 'refused', '29.8.0', true],
+  ['ingress', 'refused', '29.10.2', true],
+  ['ingress', 'refused', '29.7.2', false],
+  ['ingress', 'silent', '29.8.0', false],
+  ['host', 'refused', '29.8.0', false],
+] as const) {
+  test(`a ${answer} ${mode} port on Docker ${version} is ${isSuspected ? '' : 'not '}blamed on another program`, () => {
+    const { scope, topology } = build({ count: 2, second: { version } })
+    const ports = [{ mode, protocol: 'tcp', published: 8080 }]
+    const service = { ...topology.tasks[0].service, ports }
+    const tasks = topology.tasks.map(one => ({ ...one, task: { ...one.task, ports }, service }))
+    const tried = listNodePorts({ ...topology, tasks }, scope).map(port => ({ ...port, answer }))
+    const { cause, fix } = explainNetworkFault(judgePorts(tried, 'n1').faults[0])
+    assert.equal(cause.includes('another program holds a port of the service'), isSuspected)
+    assert.equal(fix.includes('failed to program ingress ports'), isSuspected)
+  })
+}
