@@ -126,7 +126,7 @@ function explainUntied(untied: UntiedService, cluster: Cluster): Risk {
 }
 
 /** The next deploy sends the whole spec, and so removes a constraint that only Swarm has. */
-export const ALSO_AT_SOURCE = 'also in the stack file or panel'
+export const ALSO_AT_SOURCE = 'also in the stack file or deploy tool'
 
 function formatLaterHarm({ entry, home, data, ports }: UntiedService): string {
   if (entry.service.mode.kind === 'global') return `gets more tasks, without its data on ${home.name}`

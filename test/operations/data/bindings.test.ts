@@ -91,7 +91,7 @@ describe('constraints that allow more nodes afterwards', () => {
     swarm.pass(60_000)
     const label = disk => ({ ...onNode(swarm, 'label-node', 'node3'), set: { disk }, unset: [] })
     assert.deepEqual(askWithPlan(swarm, label('ssd')).consequences[0].remedy, {
-      text: 'To keep db on node2, first add this constraint, also in the stack file or panel:',
+      text: 'To keep db on node2, first add this constraint, also in the stack file or deploy tool:',
       command: 'docker service update --constraint-add node.hostname==node2 db',
     })
     assert.deepEqual(ask(swarm, label('hdd')), [])
@@ -112,7 +112,7 @@ describe('constraints that allow more nodes afterwards', () => {
 
   test('advice for more managers names the constraint first', () => {
     const [first, second] = findAdvice(panelSwarm(), 'single-manager').helps
-    assert.equal(first, 'First limit db, panel, proxy to node1, also in the stack file or panel')
+    assert.equal(first, 'First limit db, panel, proxy to node1, also in the stack file or deploy tool')
     assert.match(second, /^Promote node2 and node3. Warning: 3 services may later run without/)
     const small = panelSwarm(undefined, { workers: 1 })
     const step = /First add the constraint node.hostname==node1 to db, panel and proxy/
