@@ -7,7 +7,7 @@ import { type Demo, hasPixels, type OutputKind } from '../../../demo/output-file
 import { type PlayedTape, playTape } from '../../../demo/play-tape.ts'
 import { startProgramOnSimulator } from '../../../demo/program-on-simulator.ts'
 import { type ParsedTape, parseTape, type ReadTape } from '../../../demo/tape/parse-tape.ts'
-import { DEFAULT_TAPE_SETTINGS, formatTapeMessage, type Tape, type TapePlace } from '../../../demo/tape/tape.ts'
+import { formatTapeMessage, type Tape, type TapePlace } from '../../../demo/tape/tape.ts'
 import { findPixelSize, findTerminalSize } from '../../../demo/tape/tape-size.ts'
 import type { VirtualTimeProgram } from '../../../demo/virtual-time-program.ts'
 import { readTextFile } from '../../../files/read-text-file.ts'
@@ -141,8 +141,6 @@ async function startProgramFor(
   const { isReadOnly = false, intervalMs = null } = typedCommand?.options ?? {}
   const options = { ...settings, ...size, isReadOnly, intervalMs, preferences: { theme } }
   if (recording !== null) {
-    if (settings.seed !== DEFAULT_TAPE_SETTINGS.seed || settings.startAt !== DEFAULT_TAPE_SETTINGS.startAt)
-      return { ok: false, text: atPlace(recordingPlace, "Seed and StartTime don't work with a recording: remove them") }
     const { openReplay } = await import('../../../dashboard/entry-points/open-replay.ts')
     const opened = await openReplay(await findFile(recording, file))
     if (!opened.ok) return { ok: false, text: atPlace(recordingPlace, opened.text) }

@@ -284,16 +284,3 @@ test('Set Speed is the speed of a replay', async context => {
   assert.match(fast, /PLAYING ×4/)
   assert.equal(fast.replace('×4', '×1'), await play(1, '8s'))
 })
-
-for (const lines of [
-  `Set Recording "${INCIDENT}"\nSet Seed 2`,
-  `Set StartTime 2026-02-03T04:05Z\nSet Recording "${INCIDENT}"`,
-  `Set Seed 2\nType "swarmtop replay ${INCIDENT}" Enter`,
-]) {
-  test(`a setting of a simulation is refused with a recording: ${JSON.stringify(lines)}`, async context => {
-    const tape = folderWith(context, { 'a.tape': `${lines}\nSleep 1s` })('a.tape')
-    const rendered = await renderInMemory(tape, ['a.txt'])
-    assert.ok(!rendered.ok)
-    assert.match(rendered.text, /a\.tape:\d:\d+: Seed and StartTime don't work with a recording: remove them$/)
-  })
-}
