@@ -1,7 +1,7 @@
 import { formatNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
-import { mayBeDropped } from '../swarm/cluster/pending-tasks.ts'
+import { mayBeDropped } from '../swarm/cluster/placement/pending-tasks.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
 import { explainUntriedImage } from './consequences/any-update.ts'

@@ -1,6 +1,6 @@
 import { formatList } from '../basics/name-lists.ts'
 import type { Cluster, ClusterNode, QuorumMember } from '../swarm/cluster/cluster.ts'
-import { findMember, listMissingManagers, listOldEntries } from '../swarm/cluster/quorum.ts'
+import { findMember, listMissingManagers, listOldEntries } from '../swarm/cluster/managers/quorum.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'

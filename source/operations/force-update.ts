@@ -1,7 +1,7 @@
 import { incrementCounter } from '../basics/exact-json.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { formatImage } from '../swarm/cluster/docker-format.ts'
-import { isApiBelow } from '../swarm/cluster/engine-versions.ts'
+import { isApiBelow } from '../swarm/cluster/engines/engine-versions.ts'
 import { asUint64 } from '../swarm/snapshot/read-field.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'

@@ -1,5 +1,5 @@
 import type { Cluster } from '../swarm/cluster/cluster.ts'
-import { listMissingManagers } from '../swarm/cluster/quorum.ts'
+import { listMissingManagers } from '../swarm/cluster/managers/quorum.ts'
 import { formatOneOfMembers } from './consequences/tolerance.ts'
 import { definitionOf, findSubject, type Operation } from './operation.ts'
 

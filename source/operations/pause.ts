@@ -1,7 +1,7 @@
 import { formatNames, formatRepeatedNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode } from '../swarm/cluster/cluster.ts'
-import { listSolePorts } from '../swarm/cluster/node-bindings.ts'
+import { listSolePorts } from '../swarm/cluster/placement/node-bindings.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
 import { checkOtherNodes, findOtherOpenNodes } from './consequences/open-nodes.ts'

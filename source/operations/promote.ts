@@ -1,7 +1,7 @@
 import { formatAlternatives } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode, Quorum } from '../swarm/cluster/cluster.ts'
-import { findMember } from '../swarm/cluster/quorum.ts'
+import { findMember } from '../swarm/cluster/managers/quorum.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'

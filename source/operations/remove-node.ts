@@ -1,7 +1,7 @@
 import { formatNames } from '../basics/name-lists.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
-import { hasOnlyStayedBriefly } from '../swarm/cluster/local-data.ts'
+import { hasOnlyStayedBriefly } from '../swarm/cluster/data/local-data.ts'
 import { findRejoinedNode } from '../swarm/doctor/check-nodes.ts'
 import { asObject, asText } from '../swarm/snapshot/read-field.ts'
 import { acceptedOutcome, type Calls, readObject, readRefusal, refusedBy, refusedOutcome } from './changes/calls.ts'

@@ -1,7 +1,7 @@
 import { formatList, formatRepeatedNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { findActivity } from '../swarm/cluster/find-activity.ts'
+import { findActivity } from '../swarm/cluster/slots/find-activity.ts'
 import { stackOf } from '../swarm/snapshot/service.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
 import { acceptedOutcome, type Calls, refusedBy } from './changes/calls.ts'

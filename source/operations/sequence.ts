@@ -1,7 +1,7 @@
 import { formatList, formatNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { hasBrokenSlot } from '../swarm/cluster/slot-condition.ts'
+import { hasBrokenSlot } from '../swarm/cluster/slots/slot-condition.ts'
 import type { SecretKind } from '../swarm/rules/secret-rules.ts'
 import {
   formatOperationKind,

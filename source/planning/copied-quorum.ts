@@ -1,6 +1,6 @@
 import { type Tolerance, toleranceOf } from '../operations/consequences/tolerance.ts'
 import { isMemberReachable } from '../simulator/raft.ts'
-import { judgeVotes } from '../swarm/cluster/votes.ts'
+import { judgeVotes } from '../swarm/cluster/managers/votes.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 
 type Copy = Pick<SwarmCopy, 'world' | 'swarm'>

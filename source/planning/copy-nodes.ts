@@ -5,7 +5,7 @@ import type { NodeDescription, NodePlugin, StoredNode } from '../simulator/state
 import type { Raft } from '../simulator/state/swarm.ts'
 import type { ApiReading, ApiVersion } from '../swarm/api/info.ts'
 import type { ApiGenericResource, ApiNode } from '../swarm/api/node.ts'
-import { judgeVotes, type Vote } from '../swarm/cluster/votes.ts'
+import { judgeVotes, type Vote } from '../swarm/cluster/managers/votes.ts'
 import { readNode, readTopologies } from '../swarm/snapshot/node.ts'
 import { asCount, asLabels, asList, asObject, asOneOf, asText } from '../swarm/snapshot/read-field.ts'
 import type { ReadingClock } from './initial-swarm.ts'

@@ -1,7 +1,7 @@
 import type { Plan } from '../operations/plan/plan.ts'
 import { matchesConstraints } from '../simulator/scheduler/filters.ts'
 import { isLiveTask, type StoredService } from '../simulator/state/objects.ts'
-import { findSharedData, type SharedData } from '../swarm/cluster/shared-data.ts'
+import { findSharedData, type SharedData } from '../swarm/cluster/data/shared-data.ts'
 import { guessStore } from '../swarm/rules/data-folders.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import type { Service } from '../swarm/snapshot/service.ts'

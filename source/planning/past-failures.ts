@@ -7,7 +7,7 @@ import {
   type StoredService,
   type StoredTask,
 } from '../simulator/state/objects.ts'
-import { PLAN_PROOF_MS } from '../swarm/cluster/stability.ts'
+import { PLAN_PROOF_MS } from '../swarm/cluster/slots/stability.ts'
 import { isEvicted } from '../swarm/life/outcome.ts'
 import { PREPARE_DELAY_MS } from './task-times.ts'
 

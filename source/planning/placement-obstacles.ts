@@ -4,7 +4,7 @@ import { getNodeUsage } from '../simulator/scheduler/node-info.ts'
 import type { StoredNode, StoredTask } from '../simulator/state/objects.ts'
 import { listObjects } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
-import { formatNamedObstacles, type NamedObstacle } from '../swarm/cluster/pending-tasks.ts'
+import { formatNamedObstacles, type NamedObstacle } from '../swarm/cluster/placement/pending-tasks.ts'
 
 type NameNode = (nodeId: string) => string
 

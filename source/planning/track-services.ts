@@ -11,7 +11,7 @@ import {
 } from '../simulator/state/objects.ts'
 import { tasksOfNode, tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
 import type { StoreChange, Swarm, Update } from '../simulator/state/swarm.ts'
-import { PLAN_LOOP_CRASHES, PLAN_PROOF_MS } from '../swarm/cluster/stability.ts'
+import { PLAN_LOOP_CRASHES, PLAN_PROOF_MS } from '../swarm/cluster/slots/stability.ts'
 import { hasEndedByItself, isEvicted } from '../swarm/life/outcome.ts'
 import { decideActivity } from '../swarm/rules/task-activity.ts'
 import { avoidsCause, type FailureSeries } from './failure-causes.ts'

@@ -5,17 +5,17 @@ import { slotKeyOf } from '../dashboard/state/task-history.ts'
 import { diffTasks } from '../swarm/cluster/build-cluster.ts'
 import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
 import { dateFailure } from '../swarm/cluster/events.ts'
+import { countsAsFailure } from '../swarm/cluster/service-kind.ts'
 import {
   belongsToRestart,
   type CauseGroup,
   type CauseSpan,
   groupByCause,
   toFailureFacts,
-} from '../swarm/cluster/failure-series.ts'
-import { createFailureKey, describeGroup, formatFailureTiming } from '../swarm/cluster/failures.ts'
-import { countsAsFailure } from '../swarm/cluster/service-kind.ts'
-import { findCurrentTask } from '../swarm/cluster/slot-task.ts'
-import { formatFailureReason, hasProbablyFailedHealthCheck } from '../swarm/cluster/task-end.ts'
+} from '../swarm/cluster/slots/failure-series.ts'
+import { createFailureKey, describeGroup, formatFailureTiming } from '../swarm/cluster/slots/failures.ts'
+import { findCurrentTask } from '../swarm/cluster/slots/slot-task.ts'
+import { formatFailureReason, hasProbablyFailedHealthCheck } from '../swarm/cluster/slots/task-end.ts'
 import { SLACK_MS } from '../swarm/life/node-times.ts'
 import { mayHaveBeenStopped } from '../swarm/life/outcome.ts'
 import type { TaskState } from '../swarm/rules/task-states.ts'

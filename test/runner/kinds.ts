@@ -100,7 +100,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'simulator/kept-world',
     'simulator/laws',
     'simulator/scenarios/play',
-    'swarm/cluster/can-lose',
+    'swarm/cluster/managers/can-lose',
     'swarm/cluster/unchanged',
     'swarm/doctor/agreement',
     'swarm/doctor/check-failures',

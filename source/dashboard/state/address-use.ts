@@ -1,4 +1,4 @@
-import { type AddressUse, findAddressUse } from '../../swarm/cluster/address-use.ts'
+import { type AddressUse, findAddressUse } from '../../swarm/cluster/placement/address-use.ts'
 import { type Network, readNetworkList } from '../../swarm/snapshot/network.ts'
 import { findResource } from './resource.ts'
 import type { State } from './state.ts'

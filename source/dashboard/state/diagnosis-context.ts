@@ -1,6 +1,6 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import { getField } from '../../basics/objects.ts'
-import type { ForcedCluster } from '../../swarm/cluster/recovery.ts'
+import type { ForcedCluster } from '../../swarm/cluster/managers/recovery.ts'
 import type { DiagnosisContext } from '../../swarm/doctor/finding.ts'
 import { isReadFromSimulation } from './clock.ts'
 import { listOutages, type NodeAbsences } from './node-absences.ts'

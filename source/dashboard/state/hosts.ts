@@ -1,5 +1,5 @@
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { compareEngineVersions } from '../../swarm/cluster/engine-versions.ts'
+import { compareEngineVersions } from '../../swarm/cluster/engines/engine-versions.ts'
 import type { ConnectionSettings } from '../../swarm/connection/connection-settings.ts'
 import type { NodeTarget } from '../../swarm/nodes/node-target.ts'
 import { removePort } from '../../swarm/rules/subnets.ts'

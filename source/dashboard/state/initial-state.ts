@@ -1,4 +1,4 @@
-import { NO_INVENTORY } from '../../swarm/cluster/inventory.ts'
+import { NO_INVENTORY } from '../../swarm/cluster/data/inventory.ts'
 import { NO_CONTAINER_ENDS } from '../../swarm/snapshot/container-end.ts'
 import { PLAIN_TERMINAL } from '../../text/theme/terminal.ts'
 import { NO_MAINTENANCE } from './maintenance.ts'

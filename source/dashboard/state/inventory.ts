@@ -1,4 +1,4 @@
-import type { NodeInventory, PullStatus } from '../../swarm/cluster/inventory.ts'
+import type { NodeInventory, PullStatus } from '../../swarm/cluster/data/inventory.ts'
 
 /** The inventory of this session. It is never recorded. `at`: by this machine's clock. */
 export type DatedInventory = {

@@ -12,7 +12,7 @@ import {
   groupByCause,
   identifyCause,
   mayBelongToRestart,
-} from '../../swarm/cluster/failure-series.ts'
+} from '../../swarm/cluster/slots/failure-series.ts'
 import { isUpdatingState } from '../../swarm/rules/update-states.ts'
 import { serviceOfTaskName } from './journal-text.ts'
 import type { JournalEntry, RepeatedFailure } from './observations.ts'

@@ -1,5 +1,5 @@
 import type { Quorum, QuorumMember } from '../../swarm/cluster/cluster.ts'
-import { withoutLeader } from '../../swarm/cluster/quorum.ts'
+import { withoutLeader } from '../../swarm/cluster/managers/quorum.ts'
 import { majorityOf } from '../../swarm/rules/quorum.ts'
 import { displayNow, measureDisplayMs } from './clock.ts'
 import { findManagerOfHost } from './hosts.ts'

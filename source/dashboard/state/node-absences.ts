@@ -1,6 +1,6 @@
 import type { CopyOnWrite } from '../../basics/copy-on-write.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
-import { isAwaitingFirstReport } from '../../swarm/cluster/absent-node.ts'
+import { isAwaitingFirstReport } from '../../swarm/cluster/engines/absent-node.ts'
 import { hasEndedByItself, mayHaveEndedWithEngine } from '../../swarm/life/outcome.ts'
 import { MISSED_HEARTBEATS_MS } from '../../swarm/life/task-times.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'

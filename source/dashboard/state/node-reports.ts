@@ -1,7 +1,7 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { NodeReport } from '../../recording/line.ts'
-import { findNodesWithoutMemoryCgroup } from '../../swarm/cluster/memory-cgroup.ts'
+import { findNodesWithoutMemoryCgroup } from '../../swarm/cluster/engines/memory-cgroup.ts'
 import { isDiskLow, type NodeHealth } from '../../swarm/nodes/health.ts'
 import {
   explainNodeProblem,

@@ -1,5 +1,5 @@
 import type { NodeReport } from '../../recording/line.ts'
-import type { NodeInventory } from '../../swarm/cluster/inventory.ts'
+import type { NodeInventory } from '../../swarm/cluster/data/inventory.ts'
 import type { NodeProblem } from '../../swarm/nodes/node-problem.ts'
 import type { ContainerEnds } from '../../swarm/snapshot/container-end.ts'
 

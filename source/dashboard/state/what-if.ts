@@ -1,7 +1,7 @@
 import type { Outage } from '../../operations/what-if/outage.ts'
 import type { WhatIfPart, WhatIfRequest } from '../../operations/what-if/what-if-case.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import type { Inventory } from '../../swarm/cluster/inventory.ts'
+import type { Inventory } from '../../swarm/cluster/data/inventory.ts'
 
 /** The last what-if, with the cases so far. It is never recorded. `words`: the argument of the command. */
 export type WhatIf = WhatIfPart & {

@@ -1,6 +1,6 @@
 import type { Clock } from '../../basics/clock.ts'
 import { isSameList } from '../../basics/objects.ts'
-import { hasUnfinishedUpdate } from '../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../swarm/cluster/updates/update-progress.ts'
 import { loadCharts, loadedCharts } from '../components/chart/load-charts.ts'
 import { layoutDashboard } from '../frame/layout-dashboard.ts'
 import type { FrameLimits } from '../options.ts'

@@ -1,4 +1,4 @@
-import type { NodeInventory, ServiceContainer } from '../../swarm/cluster/inventory.ts'
+import type { NodeInventory, ServiceContainer } from '../../swarm/cluster/data/inventory.ts'
 import { createImageMatcher, readImage } from '../../swarm/nodes/unused-images.ts'
 import { DATA_FOLDERS } from '../../swarm/rules/data-folders.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'

@@ -1,7 +1,7 @@
 import pMap from 'p-map'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
-import type { PullStatus } from '../../swarm/cluster/inventory.ts'
+import type { PullStatus } from '../../swarm/cluster/data/inventory.ts'
 import type { RegistryAnswer } from '../../swarm/connection/image-lookup.ts'
 import { isImageReference, normaliseImage, registryOf } from '../../swarm/rules/images.ts'
 import type { Engine } from '../engine.ts'

@@ -1,7 +1,7 @@
 import { A_MOMENT, formatRoughDuration } from '../../basics/durations.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
-import { ACCEPT_DATA_LOSS_LABEL } from '../../swarm/cluster/accepted-risk.ts'
+import { ACCEPT_DATA_LOSS_LABEL } from '../../swarm/cluster/data/accepted-risk.ts'
 import { formatTolerance, formatToleranceChange } from '../consequences/tolerance.ts'
 import { type CommandPlan, hasUnknownStart, isAffected, judgePlan, type PlanResult } from './command-plan.ts'
 import { explainPlannedObject, formatObjectName, type PlanEntry } from './explain-planned-object.ts'

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import type { Inventory } from '../../swarm/cluster/inventory.ts'
+import type { Inventory } from '../../swarm/cluster/data/inventory.ts'
 import { findInventoryRisks, isAboutData } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
 import { impliesKind } from '../risks/risk-kinds.ts'

@@ -1,7 +1,7 @@
 import { memoizePair } from '../../basics/memoize.ts'
 import { formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { isServiceFailing, isUpdateFailing } from '../../swarm/cluster/update-condition.ts'
+import { isServiceFailing, isUpdateFailing } from '../../swarm/cluster/updates/update-condition.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
 import { explainLastNode, explainLostSpareNode, explainNewPlacement } from '../data/new-placement.ts'
 import { explainLock } from '../maintenance/lock.ts'

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { isFailedJob } from '../../swarm/cluster/jobs.ts'
+import { isFailedJob } from '../../swarm/cluster/slots/jobs.ts'
 import { type Risk, warning } from '../risks/risk.ts'
 
 /** The failed jobs that run again if this node stops being the leader. */

@@ -1,7 +1,7 @@
 import { sum } from '../../basics/amounts.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import type { CheckedNode } from '../../swarm/cluster/placement.ts'
-import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
+import type { CheckedNode } from '../../swarm/cluster/placement/placement.ts'
+import { readTaskNeeds, viewCluster } from '../../swarm/cluster/placement/scheduler-view.ts'
 import {
   acceptsNewTasks,
   countAllowedReplicas,

@@ -1,6 +1,6 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, Quorum, QuorumMember } from '../../swarm/cluster/cluster.ts'
-import { canBePromoted } from '../../swarm/cluster/quorum.ts'
+import { canBePromoted } from '../../swarm/cluster/managers/quorum.ts'
 import { checkManagerCount } from '../../swarm/rules/quorum.ts'
 import { note, type Risk, SWARM } from '../risks/risk.ts'
 

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
+import { hasVersionToReturnTo } from '../../swarm/cluster/updates/versions.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { findDataEffectOfUpdate } from '../data/data-effect.ts'

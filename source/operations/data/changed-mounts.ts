@@ -1,20 +1,25 @@
 /* An update can separate a service from its data although no task changes its node. */
 
 import { posix } from 'node:path'
-import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findMajorOfData, hasNewStorage, isFailingFirstDeploy, mayHoldData } from '../../swarm/cluster/data-history.ts'
-import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/data/accepted-risk.ts'
+import {
+  findMajorOfData,
+  hasNewStorage,
+  isFailingFirstDeploy,
+  mayHoldData,
+} from '../../swarm/cluster/data/data-history.ts'
 import {
   type DataFolder,
   findDataFolder,
   findTaskFolder,
   type MountedStorage,
   selectMounted,
-} from '../../swarm/cluster/store-data.ts'
-import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
-import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
-import { listVolumesWithOtherOptions, locateSource } from '../../swarm/cluster/volume-options.ts'
+} from '../../swarm/cluster/data/store-data.ts'
+import { fillMountsForTasks } from '../../swarm/cluster/data/task-volumes.ts'
+import { listVolumesWithOtherOptions, locateSource } from '../../swarm/cluster/data/volume-options.ts'
+import { hasServiceRun } from '../../swarm/cluster/placement/replacement.ts'
+import { readPreviousVersion } from '../../swarm/cluster/updates/task-version.ts'
 import { findMajorVersion, haveOtherMajorVersions } from '../../swarm/rules/data-folders.ts'
 import { hasNameOfTask, isWithinPath, type Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'

@@ -1,8 +1,13 @@
 import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import type { BindingSettings } from '../../swarm/cluster/node-bindings.ts'
-import { findBindings, formatHostPorts, isWorkerEntry, mayLoseManager } from '../../swarm/cluster/node-bindings.ts'
-import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
+import type { BindingSettings } from '../../swarm/cluster/placement/node-bindings.ts'
+import {
+  findBindings,
+  formatHostPorts,
+  isWorkerEntry,
+  mayLoseManager,
+} from '../../swarm/cluster/placement/node-bindings.ts'
+import { findEligibleNodes } from '../../swarm/cluster/placement/placement.ts'
 import type { RiskSubject } from '../consequences/consequence.ts'
 import { guess } from '../consequences/consequence.ts'
 import { createClauseRisk, note, type Risk, warning } from '../risks/risk.ts'

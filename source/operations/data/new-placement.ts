@@ -1,9 +1,14 @@
 import { memoize } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import type { NodeBindings } from '../../swarm/cluster/node-bindings.ts'
-import { findBindings, formatHostPorts, isWorkerEntry, listSolePorts } from '../../swarm/cluster/node-bindings.ts'
-import { canTakeTasks, findAllowedNodes, findEligibleNodes } from '../../swarm/cluster/placement.ts'
+import type { NodeBindings } from '../../swarm/cluster/placement/node-bindings.ts'
+import {
+  findBindings,
+  formatHostPorts,
+  isWorkerEntry,
+  listSolePorts,
+} from '../../swarm/cluster/placement/node-bindings.ts'
+import { canTakeTasks, findAllowedNodes, findEligibleNodes } from '../../swarm/cluster/placement/placement.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'

@@ -1,16 +1,21 @@
 import { memoize, memoizePair } from '../../basics/memoize.ts'
-import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { mayHoldData } from '../../swarm/cluster/data-history.ts'
-import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
-import { findBindings } from '../../swarm/cluster/node-bindings.ts'
-import { findAllowedNodes, isTiedToNode } from '../../swarm/cluster/placement.ts'
-import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
-import { findHome, findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/data/accepted-risk.ts'
+import { mayHoldData } from '../../swarm/cluster/data/data-history.ts'
+import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluster/data/local-data.ts'
+import { findHome, findHomeToKeep } from '../../swarm/cluster/data/slot-home.ts'
+import {
+  type DataFolder,
+  findDataFolder,
+  findTaskFolder,
+  type TaskFolder,
+} from '../../swarm/cluster/data/store-data.ts'
+import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/data/task-volumes.ts'
+import { findBindings } from '../../swarm/cluster/placement/node-bindings.ts'
+import { findAllowedNodes, isTiedToNode } from '../../swarm/cluster/placement/placement.ts'
+import { hasServiceRun } from '../../swarm/cluster/placement/replacement.ts'
 import { listKeptDataNodes, readKeptReplicas } from '../../swarm/cluster/stacks.ts'
-import { type DataFolder, findDataFolder, findTaskFolder, type TaskFolder } from '../../swarm/cluster/store-data.ts'
-import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
-import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
+import { readPreviousVersion } from '../../swarm/cluster/updates/task-version.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'

@@ -1,11 +1,16 @@
 import { ALL_NAMES, formatList } from '../../basics/name-lists.ts'
-import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findPlacementObstacle } from '../../swarm/cluster/placement.ts'
-import type { SharedData } from '../../swarm/cluster/shared-data.ts'
-import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
-import { type DataFolder, findDataFolder, selectMounted } from '../../swarm/cluster/store-data.ts'
-import { fillMountsForTasks, isPerSlot, isPersistent, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/data/accepted-risk.ts'
+import type { SharedData } from '../../swarm/cluster/data/shared-data.ts'
+import { type DataFolder, findDataFolder, selectMounted } from '../../swarm/cluster/data/store-data.ts'
+import {
+  fillMountsForTasks,
+  isPerSlot,
+  isPersistent,
+  type OpenedVolume,
+} from '../../swarm/cluster/data/task-volumes.ts'
+import { findPlacementObstacle } from '../../swarm/cluster/placement/placement.ts'
+import { findCurrentTask } from '../../swarm/cluster/slots/slot-task.ts'
 import { MAX_STOP_WAIT_MS } from '../../swarm/life/task-times.ts'
 import { hasNameOfTask, type Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'

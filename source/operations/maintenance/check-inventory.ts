@@ -1,6 +1,6 @@
 import { memoizePair } from '../../basics/memoize.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import type { Inventory } from '../../swarm/cluster/inventory.ts'
+import type { Inventory } from '../../swarm/cluster/data/inventory.ts'
 import { findInventoryRisks, isAboutData, isConfirmed } from '../risks/inventory-risks.ts'
 import { listEvictionMoves } from '../risks/service-moves.ts'
 import { failCheck } from './accepted-risks.ts'

@@ -1,6 +1,6 @@
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { formatShortage, formatShortageCause } from '../../swarm/cluster/shortage.ts'
+import { formatShortage, formatShortageCause } from '../../swarm/cluster/slots/shortage.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { findForeignLock } from './lock.ts'
 import {

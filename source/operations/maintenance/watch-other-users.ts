@@ -1,7 +1,7 @@
 /* The reactions of a maintenance when another user changes its current node or its services. `null`: no such change. */
 
 import type { ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { hasDeployToUndo } from '../../swarm/cluster/task-version.ts'
+import { hasDeployToUndo } from '../../swarm/cluster/updates/task-version.ts'
 import { formatResultDetail } from '../progress/result-detail.ts'
 import { changeStep, type NextAction, putOnHold } from './action.ts'
 import { findAvailabilityOfOthers } from './earlier-availability.ts'

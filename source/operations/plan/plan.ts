@@ -1,5 +1,5 @@
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import type { SharedData } from '../../swarm/cluster/shared-data.ts'
+import type { SharedData } from '../../swarm/cluster/data/shared-data.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Tolerance } from '../consequences/tolerance.ts'
 import type { Operation } from '../operation.ts'

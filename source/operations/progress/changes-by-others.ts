@@ -4,10 +4,10 @@
  */
 
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findRollbackTarget } from '../../swarm/cluster/earlier-versions.ts'
-import { hasDeployToUndo } from '../../swarm/cluster/task-version.ts'
-import { isServiceFailing } from '../../swarm/cluster/update-condition.ts'
-import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
+import { findRollbackTarget } from '../../swarm/cluster/updates/earlier-versions.ts'
+import { hasDeployToUndo } from '../../swarm/cluster/updates/task-version.ts'
+import { isServiceFailing } from '../../swarm/cluster/updates/update-condition.ts'
+import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/updates/update-progress.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'

@@ -1,12 +1,17 @@
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { isRecentCrash } from '../../swarm/cluster/crash-loops.ts'
-import { findTaskStuckOnError } from '../../swarm/cluster/down-reason.ts'
-import { findFailureSeries } from '../../swarm/cluster/failure-series.ts'
-import { isAwaitingRetry } from '../../swarm/cluster/jobs.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
-import { type Demand, estimateRestartMs, hasCondition, type SlotCondition } from '../../swarm/cluster/slot-condition.ts'
-import { NEW_LOOP_CRASHES, SLOT_PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
-import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
+import { isRecentCrash } from '../../swarm/cluster/slots/crash-loops.ts'
+import { findTaskStuckOnError } from '../../swarm/cluster/slots/down-reason.ts'
+import { findFailureSeries } from '../../swarm/cluster/slots/failure-series.ts'
+import { isAwaitingRetry } from '../../swarm/cluster/slots/jobs.ts'
+import {
+  type Demand,
+  estimateRestartMs,
+  hasCondition,
+  type SlotCondition,
+} from '../../swarm/cluster/slots/slot-condition.ts'
+import { NEW_LOOP_CRASHES, SLOT_PROOF, STEADY_MS } from '../../swarm/cluster/slots/stability.ts'
+import { isUpdateRunning } from '../../swarm/cluster/updates/update-progress.ts'
 import { hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
 import { wasRolledBack } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'

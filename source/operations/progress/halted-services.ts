@@ -1,6 +1,6 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { isRecentCrash } from '../../swarm/cluster/crash-loops.ts'
+import { isRecentCrash } from '../../swarm/cluster/slots/crash-loops.ts'
 import type { RiskSubject } from '../consequences/consequence.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import type { Drain } from '../drain.ts'

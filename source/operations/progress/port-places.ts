@@ -1,6 +1,6 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { formatHostPorts, listSolePorts } from '../../swarm/cluster/node-bindings.ts'
-import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
+import { formatHostPorts, listSolePorts } from '../../swarm/cluster/placement/node-bindings.ts'
+import { findAllowedNodes } from '../../swarm/cluster/placement/placement.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { findDataOfService } from '../data/service-data.ts'

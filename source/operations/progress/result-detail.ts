@@ -1,7 +1,7 @@
 import { formatAlternatives, formatClause, formatList, formatNameCounts } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { formatPinnedImage } from '../../swarm/cluster/docker-format.ts'
-import { formatUpdateStop } from '../../swarm/cluster/update-progress.ts'
+import { formatUpdateStop } from '../../swarm/cluster/updates/update-progress.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { formatTolerance, toleranceOf } from '../consequences/tolerance.ts'
 import { explainRefusal } from './explain-refusal.ts'

@@ -1,7 +1,7 @@
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasEndedBadly } from '../../swarm/cluster/service-kind.ts'
-import { countDownSteady, findProofMs, PROVING_RUN, STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { countDownSteady, findProofMs, PROVING_RUN, STEADY_MS } from '../../swarm/cluster/slots/stability.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'

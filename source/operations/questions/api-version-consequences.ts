@@ -1,7 +1,7 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { findNewerManager } from '../../swarm/cluster/engine-versions.ts'
+import { findNewerManager } from '../../swarm/cluster/engines/engine-versions.ts'
 import type { ServiceUpdate } from '../consequences/service-update.ts'
 import { definitionOf, listTargetServices, type Operation, updatesService } from '../operation.ts'
 import { danger, type Risk, SWARM, warning } from '../risks/risk.ts'

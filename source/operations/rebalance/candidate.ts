@@ -1,9 +1,9 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findNodeLocalMounts, formatMountName } from '../../swarm/cluster/local-data.ts'
-import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
-import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
+import { findNodeLocalMounts, formatMountName } from '../../swarm/cluster/data/local-data.ts'
+import { mayKeepDataInTasks } from '../../swarm/cluster/data/store-data.ts'
+import { fillMountsForTasks } from '../../swarm/cluster/data/task-volumes.ts'
 import { hasClusterMounts, type Service, type ServiceUpdateStatus } from '../../swarm/snapshot/service.ts'
 import { simulateForceUpdate } from './simulate-force-update.ts'
 import {

@@ -1,7 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import { getField } from '../../basics/objects.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { listHostPorts, readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
+import { listHostPorts, readTaskNeeds, viewCluster } from '../../swarm/cluster/placement/scheduler-view.ts'
 import {
   countFittingTasks,
   keepFixedNeeds,

@@ -3,9 +3,9 @@
 import { memoize, memoizeText } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
-import { findAllowedNodes, isTiedToNode, needsLabel } from '../../swarm/cluster/placement.ts'
-import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
+import { findNodeLocalMounts } from '../../swarm/cluster/data/local-data.ts'
+import { findAllowedNodes, isTiedToNode, needsLabel } from '../../swarm/cluster/placement/placement.ts'
+import { hasServiceRun } from '../../swarm/cluster/placement/replacement.ts'
 
 /** Whether the service has local data, and may have worked before. */
 export const mayHaveData = memoize(

@@ -1,8 +1,13 @@
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { findPersistentMounts, formatMountName, isOnlyCache, type MissingData } from '../../swarm/cluster/local-data.ts'
-import { isWorkerEntry } from '../../swarm/cluster/node-bindings.ts'
+import {
+  findPersistentMounts,
+  formatMountName,
+  isOnlyCache,
+  type MissingData,
+} from '../../swarm/cluster/data/local-data.ts'
+import { isWorkerEntry } from '../../swarm/cluster/placement/node-bindings.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import { listReturnSteps, manualRemedy, type Proposal, tieRemedy } from './remedy.ts'

@@ -1,7 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import { canBePromoted, findMember } from '../../swarm/cluster/quorum.ts'
+import { canBePromoted, findMember } from '../../swarm/cluster/managers/quorum.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { FindingOf } from '../../swarm/doctor/finding.ts'
 import type { NodeRole } from '../../swarm/rules/node-spec.ts'

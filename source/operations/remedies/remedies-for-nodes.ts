@@ -1,12 +1,17 @@
 import { formatList } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { compareNaturally } from '../../basics/text.ts'
-import { listMaybeLocked, locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
-import { isBoundToNode } from '../../swarm/cluster/node-bindings.ts'
-import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
-import { canBePromoted } from '../../swarm/cluster/quorum.ts'
+import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/engines/memory-cgroup.ts'
+import {
+  listMaybeLocked,
+  locksOnRestart,
+  UNLOCK_COMMAND,
+  UNLOCK_KEY_COMMAND,
+} from '../../swarm/cluster/managers/autolock.ts'
+import { canBePromoted } from '../../swarm/cluster/managers/quorum.ts'
+import { isBoundToNode } from '../../swarm/cluster/placement/node-bindings.ts'
+import { findEligibleNodes } from '../../swarm/cluster/placement/placement.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'

@@ -6,8 +6,12 @@ import { formatShellCommand } from '../../basics/shell-command.ts'
 import { findLargestPassing } from '../../basics/sorted-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../swarm/cluster/format-obstacle.ts'
-import { findNodeLocalMounts, findPersistentMounts, hasRun } from '../../swarm/cluster/local-data.ts'
+import { findNodeLocalMounts, findPersistentMounts, hasRun } from '../../swarm/cluster/data/local-data.ts'
+import {
+  formatOsAndArchitecture,
+  formatPlugin,
+  formatTopologies,
+} from '../../swarm/cluster/placement/format-obstacle.ts'
 import {
   findUnusedNode,
   isOnlyUnavailable,
@@ -15,10 +19,10 @@ import {
   mayBeDropped,
   type RejectedNode,
   ROOM_OBSTACLES,
-} from '../../swarm/cluster/pending-tasks.ts'
-import { evaluatePlacement, findAllowedNodes, findHeadroom } from '../../swarm/cluster/placement.ts'
-import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
-import { createWantedFilter, readPreviousVersion } from '../../swarm/cluster/task-version.ts'
+} from '../../swarm/cluster/placement/pending-tasks.ts'
+import { evaluatePlacement, findAllowedNodes, findHeadroom } from '../../swarm/cluster/placement/placement.ts'
+import { readTaskNeeds, viewCluster } from '../../swarm/cluster/placement/scheduler-view.ts'
+import { createWantedFilter, readPreviousVersion } from '../../swarm/cluster/updates/task-version.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
 import { isArmMismatch } from '../../swarm/rules/platforms.ts'

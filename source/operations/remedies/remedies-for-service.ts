@@ -2,8 +2,15 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { lazy } from '../../basics/memoize.ts'
 import type { AdviceEffect } from '../../swarm/cluster/advice-effect.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findNodeLocalMounts, findPersistentMounts, formatMountName, isPath } from '../../swarm/cluster/local-data.ts'
-import { findBindings, listSolePorts } from '../../swarm/cluster/node-bindings.ts'
+import {
+  findNodeLocalMounts,
+  findPersistentMounts,
+  formatMountName,
+  isPath,
+} from '../../swarm/cluster/data/local-data.ts'
+import { mayKeepDataInTasks } from '../../swarm/cluster/data/store-data.ts'
+import { fillMountsForTasks } from '../../swarm/cluster/data/task-volumes.ts'
+import { findBindings, listSolePorts } from '../../swarm/cluster/placement/node-bindings.ts'
 import {
   evaluatePlacement,
   findEligibleNodes,
@@ -11,9 +18,7 @@ import {
   formatUnavailability,
   isTiedToNode,
   needsLabel,
-} from '../../swarm/cluster/placement.ts'
-import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
-import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
+} from '../../swarm/cluster/placement/placement.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'

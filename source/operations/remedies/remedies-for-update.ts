@@ -1,18 +1,18 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findTaskStuckOnError } from '../../swarm/cluster/down-reason.ts'
-import { findPlacementObstacle } from '../../swarm/cluster/placement.ts'
+import { findPlacementObstacle } from '../../swarm/cluster/placement/placement.ts'
+import { findTaskStuckOnError } from '../../swarm/cluster/slots/down-reason.ts'
+import { findUnplacedReplacements } from '../../swarm/cluster/slots/shortage.ts'
+import { findCurrentTask } from '../../swarm/cluster/slots/slot-task.ts'
 import {
   canBeMissingNetwork,
   explainReferenceReplacement,
   findRemovedReference,
   RECREATE_SERVICE_ADVICE,
-} from '../../swarm/cluster/removed-references.ts'
-import { findUnplacedReplacements } from '../../swarm/cluster/shortage.ts'
-import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
-import { hasOnlyNewImage, isOnlyForced } from '../../swarm/cluster/task-version.ts'
-import { judgePauseOutlook } from '../../swarm/cluster/update-condition.ts'
-import { findNewestFailureIfPaused } from '../../swarm/cluster/update-progress.ts'
-import { findStalledUpdate } from '../../swarm/cluster/updates.ts'
+} from '../../swarm/cluster/updates/removed-references.ts'
+import { hasOnlyNewImage, isOnlyForced } from '../../swarm/cluster/updates/task-version.ts'
+import { judgePauseOutlook } from '../../swarm/cluster/updates/update-condition.ts'
+import { findNewestFailureIfPaused } from '../../swarm/cluster/updates/update-progress.ts'
+import { findStalledUpdate } from '../../swarm/cluster/updates/updates.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { formatServiceCommand } from '../changes/docker-command.ts'

@@ -1,8 +1,14 @@
 import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
-import { acceptsDataLoss } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { hasImage, type Inventory, isPrivateImage, isPullFailing, runsImage } from '../../swarm/cluster/inventory.ts'
-import { findTaskData } from '../../swarm/cluster/store-data.ts'
+import { acceptsDataLoss } from '../../swarm/cluster/data/accepted-risk.ts'
+import {
+  hasImage,
+  type Inventory,
+  isPrivateImage,
+  isPullFailing,
+  runsImage,
+} from '../../swarm/cluster/data/inventory.ts'
+import { findTaskData } from '../../swarm/cluster/data/store-data.ts'
 import { danger, listSubjects, type Risk, rateDeletion, warning } from './risk.ts'
 import type { RiskKind } from './risk-kinds.ts'
 import { hasDigest, type ServiceMove } from './service-moves.ts'

@@ -1,6 +1,6 @@
-import { ACCEPT_DATA_LOSS_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import type { ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import type { DataOwner } from '../../swarm/cluster/store-data.ts'
+import { ACCEPT_DATA_LOSS_LABEL } from '../../swarm/cluster/data/accepted-risk.ts'
+import type { DataOwner } from '../../swarm/cluster/data/store-data.ts'
 import { type Consequence, describe, type RiskSubject, type Wording } from '../consequences/consequence.ts'
 import type { RiskKind } from './risk-kinds.ts'
 

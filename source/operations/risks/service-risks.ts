@@ -2,16 +2,16 @@ import { formatRoughDuration } from '../../basics/durations.ts'
 import { formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { capitalise, formatCount } from '../../basics/text.ts'
 import { MILLISECOND_NS, MINUTE_MS } from '../../basics/time-units.ts'
-import { findAddressQueues } from '../../swarm/cluster/address-use.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findAddressQueues } from '../../swarm/cluster/placement/address-use.ts'
 import {
   formatSystemConstraint,
   listSystems,
   listUsedSystems,
   mayChangeSystem,
-} from '../../swarm/cluster/operating-systems.ts'
-import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
-import { wouldBeRejectedToo } from '../../swarm/cluster/task-version.ts'
+} from '../../swarm/cluster/placement/operating-systems.ts'
+import { findRejectingNodes } from '../../swarm/cluster/placement/replacement.ts'
+import { wouldBeRejectedToo } from '../../swarm/cluster/updates/task-version.ts'
 import { measureSeenStart } from '../../swarm/life/task-life.ts'
 import { MAX_STOP_WAIT_MS } from '../../swarm/life/task-times.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'

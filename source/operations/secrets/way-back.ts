@@ -1,6 +1,6 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { isServiceFailing } from '../../swarm/cluster/update-condition.ts'
+import { isServiceFailing } from '../../swarm/cluster/updates/update-condition.ts'
 import { type Consequence, effect, toStepLine } from '../consequences/consequence.ts'
 import type { VersionChange } from '../progress/recorded-values.ts'
 import { warning } from '../risks/risk.ts'

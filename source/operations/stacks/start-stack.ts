@@ -2,7 +2,7 @@ import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { canTakeTasks, formatUnavailability } from '../../swarm/cluster/placement.ts'
+import { canTakeTasks, formatUnavailability } from '../../swarm/cluster/placement/placement.ts'
 import {
   DATA_NODES_LABEL,
   dropStackName,

@@ -2,7 +2,7 @@ import { formatCount } from '../../basics/text.ts'
 import type { Labels } from '../../swarm/api/field.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { listSolePorts } from '../../swarm/cluster/node-bindings.ts'
+import { listSolePorts } from '../../swarm/cluster/placement/node-bindings.ts'
 import {
   DATA_NODES_LABEL,
   isScaledToZero,
@@ -11,7 +11,7 @@ import {
   REPLICAS_LABEL,
   readKeptReplicas,
 } from '../../swarm/cluster/stacks.ts'
-import { hasUnfinishedUpdate } from '../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../swarm/cluster/updates/update-progress.ts'
 import type { SpecChange } from '../changes/calls.ts'
 import { explainLostRollback } from '../consequences/any-update.ts'
 import { type Consequence, info, toStepLine } from '../consequences/consequence.ts'

@@ -5,7 +5,7 @@ import { memoize } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
-import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
+import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/data/accepted-risk.ts'
 import { RISK_COLOURS, type RiskColour, type RiskKind } from '../risks/risk-kinds.ts'
 import { rateOutage } from '../risks/service-risks.ts'
 import {

@@ -1,7 +1,7 @@
 import { compareNaturally } from '../../basics/text.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import { findZone, listZoneLabels } from '../../swarm/cluster/quorum.ts'
+import { findZone, listZoneLabels } from '../../swarm/cluster/managers/quorum.ts'
 import { type Node, readNode } from '../../swarm/snapshot/node.ts'
 import { selectNodes } from '../values/select-nodes.ts'
 

@@ -6,7 +6,7 @@ import { isLiveTask, type LocalNetwork, type StoredService } from '../../simulat
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import { collectLocalNetworks, machineOfNode } from '../../simulator/state/world.ts'
-import { STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { STEADY_MS } from '../../swarm/cluster/slots/stability.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { nameAsHost } from '../copy-nodes.ts'

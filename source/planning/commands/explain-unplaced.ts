@@ -1,6 +1,6 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { explainPendingTasks } from '../../swarm/cluster/pending-tasks.ts'
-import { evaluatePlacement } from '../../swarm/cluster/placement.ts'
+import { explainPendingTasks } from '../../swarm/cluster/placement/pending-tasks.ts'
+import { evaluatePlacement } from '../../swarm/cluster/placement/placement.ts'
 import { isLive } from '../../swarm/rules/task-states.ts'
 import type { SwarmCopy } from '../copy-swarm.ts'
 import { readCluster } from '../read-copy.ts'

@@ -8,7 +8,7 @@ import { isInvalidNode, isLiveTask, type StoredService } from '../../simulator/s
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { isPerSlot } from '../../swarm/cluster/task-volumes.ts'
+import { isPerSlot } from '../../swarm/cluster/data/task-volumes.ts'
 import { isSecretName } from '../../swarm/masking/masking.ts'
 import { stackOf } from '../../swarm/snapshot/service.ts'
 import { readSpec, readStoredService } from '../service-kinds.ts'

@@ -2,9 +2,9 @@ import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { listWorkingNodes } from '../../operations/what-if/outage.ts'
 import type { WhatIfCase, WhatIfRequest } from '../../operations/what-if/what-if-case.ts'
-import { ACCEPT_RISK_LABEL, readAcceptance } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { hasUnfinishedUpdate } from '../../swarm/cluster/update-progress.ts'
+import { ACCEPT_RISK_LABEL, readAcceptance } from '../../swarm/cluster/data/accepted-risk.ts'
+import { hasUnfinishedUpdate } from '../../swarm/cluster/updates/update-progress.ts'
 import type { Baseline } from './baseline.ts'
 
 /** The facts that the copy cannot have, and the objects that it leaves out. Untrusted sentences without a full stop. */

@@ -15,12 +15,12 @@ import { createNodeNames, type Node } from '../snapshot/node.ts'
 import { hasSlotPerNode, isJob, type Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Task } from '../snapshot/task.ts'
-import { listOutdatedAbsences } from './absent-node.ts'
 import { buildNode, compareNodes, createTaskOrder } from './build-nodes.ts'
 import { buildService, dependsOnClock, hasOutdatedKind } from './build-service.ts'
 import type { NodeLookup } from './build-slots.ts'
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from './cluster.ts'
-import { assessQuorum } from './quorum.ts'
+import { listOutdatedAbsences } from './engines/absent-node.ts'
+import { assessQuorum } from './managers/quorum.ts'
 
 /**
  * `zoneLabel`: the node label that names the zone; `''` tries `ZONE_LABELS`. `previous`: the cluster of an earlier

@@ -5,9 +5,9 @@ import type { Node, Resources } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Task } from '../snapshot/task.ts'
-import { isNodeAbsent } from './absent-node.ts'
 import type { ClusterNode } from './cluster.ts'
-import { isGivenUp } from './find-activity.ts'
+import { isNodeAbsent } from './engines/absent-node.ts'
+import { isGivenUp } from './slots/find-activity.ts'
 
 /** Links a node with its tasks. */
 export function buildNode(node: Node, name: string, tasks: readonly Task[], { self, takenAt }: Snapshot): ClusterNode {

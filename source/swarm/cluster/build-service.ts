@@ -8,7 +8,7 @@ import type { Task } from '../snapshot/task.ts'
 import { buildSlots, type NodeLookup } from './build-slots.ts'
 import type { ClusterService, Slot } from './cluster.ts'
 import { endsByItself, findServiceKind, isAlwaysServer } from './service-kind.ts'
-import { hasCondition } from './slot-condition.ts'
+import { hasCondition } from './slots/slot-condition.ts'
 
 /** Groups the tasks of a service by slot, and counts the running ones. */
 export function buildService(

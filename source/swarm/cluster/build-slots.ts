@@ -6,9 +6,9 @@ import type { TaskActivity } from '../rules/task-activity.ts'
 import { isLive } from '../rules/task-states.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, DownReason, IdleReason, NodeIndex, Slot, SlotOwner } from './cluster.ts'
-import { createEndedReason, findDownReason } from './down-reason.ts'
-import { findActivity } from './find-activity.ts'
-import { findEligibleNodes } from './placement.ts'
+import { findEligibleNodes } from './placement/placement.ts'
+import { createEndedReason, findDownReason } from './slots/down-reason.ts'
+import { findActivity } from './slots/find-activity.ts'
 
 export type NodeLookup = Pick<Cluster, 'nodes' | 'nodeById'> & {
   /** For a caller that builds the same services many times on these nodes. A slot is stored with its first task. */

@@ -14,9 +14,9 @@ import type { Node } from '../snapshot/node.ts'
 import { isJob, type Port, type Service, type ServiceUpdateStatus } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterNode, ClusterService, IdleReason, NodeIndex, Quorum } from './cluster.ts'
-import { findActivity, isDraining } from './find-activity.ts'
-import { findMember } from './quorum.ts'
+import { findMember } from './managers/quorum.ts'
 import { endsByItself } from './service-kind.ts'
+import { findActivity, isDraining } from './slots/find-activity.ts'
 
 /**
  * The MANAGER STATUS column: `Leader`, `Reachable` or `Unreachable`. Empty for a node outside raft. Docker's word would

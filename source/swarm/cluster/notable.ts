@@ -7,11 +7,11 @@ import { memoize } from '../../basics/memoize.ts'
 import { hasFailedOrWasLost } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterNode, ClusterService, JoinedParts, Slot } from './cluster.ts'
-import { findReplacementBlocker } from './down-reason.ts'
-import { mayHaveLeftData } from './local-data.ts'
-import { hasNoNode } from './placement.ts'
+import { mayHaveLeftData } from './data/local-data.ts'
+import { isAgentProbablyStopped } from './engines/stopped-agent.ts'
+import { hasNoNode } from './placement/placement.ts'
 import { countsAsFailure } from './service-kind.ts'
-import { isAgentProbablyStopped } from './stopped-agent.ts'
+import { findReplacementBlocker } from './slots/down-reason.ts'
 
 /** A check for a new kind of problem may need a new condition here. */
 export const findNotableServices = memoize((services: readonly ClusterService[]): readonly ClusterService[] =>

@@ -3,7 +3,7 @@ import { formatList } from '../../basics/name-lists.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import type { TaskTemplate } from '../snapshot/task-template.ts'
 import type { Cluster } from './cluster.ts'
-import { readPreviousVersion } from './task-version.ts'
+import { readPreviousVersion } from './updates/task-version.ts'
 
 /**
  * The strongest reason to keep a secret or config, and the names of the services for which it holds. `spec`: they use

@@ -5,7 +5,7 @@ import { MIN_TIMER_DELAY_MS } from '../life/outcome.ts'
 import { measureSeenRuntime } from '../life/task-life.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import { hasProbablyFailedHealthCheck } from './task-end.ts'
+import { hasProbablyFailedHealthCheck } from './slots/task-end.ts'
 
 /**
  * Only a `server` is meant to keep running. The tasks of the others end by themselves: those of a `job` and a `one-shot`

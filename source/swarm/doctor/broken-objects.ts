@@ -1,8 +1,8 @@
 import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
-import { findJustFailedSlots } from '../cluster/crash-loops.ts'
 import { findNotableServices } from '../cluster/notable.ts'
-import { findLastingBlocks, findProblemSlots } from '../cluster/shortage.ts'
+import { findJustFailedSlots } from '../cluster/slots/crash-loops.ts'
+import { findLastingBlocks, findProblemSlots } from '../cluster/slots/shortage.ts'
 import { type Finding, isLastingProblem } from './finding.ts'
 import type { Subject } from './subject.ts'
 

@@ -1,7 +1,7 @@
 import { DAY_MS } from '../../basics/time-units.ts'
 import { memoizeUntilChanged } from '../cluster/build-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { findNodesWithoutMemoryCgroup } from '../cluster/memory-cgroup.ts'
+import { findNodesWithoutMemoryCgroup } from '../cluster/engines/memory-cgroup.ts'
 import { findNodeClock } from '../life/node-times.ts'
 import {
   formatClockOffset,

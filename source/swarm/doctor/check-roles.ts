@@ -1,8 +1,8 @@
 import { formatAlternatives } from '../../basics/name-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode } from '../cluster/cluster.ts'
+import { listMissingManagers } from '../cluster/managers/quorum.ts'
 import { findNotableNodes } from '../cluster/notable.ts'
-import { listMissingManagers } from '../cluster/quorum.ts'
 import {
   type CheckResult,
   type DiagnosisContext,

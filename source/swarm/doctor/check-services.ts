@@ -3,14 +3,20 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { getField } from '../../basics/objects.ts'
 import { formatCount } from '../../basics/text.ts'
 import { HOUR_MS } from '../../basics/time-units.ts'
-import { isServiceAccepted } from '../cluster/accepted-risk.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts'
-import type { MissingData } from '../cluster/local-data.ts'
-import { explainMissingData, findMissingData, isOnlyCache, isPath, mayHaveLeftData } from '../cluster/local-data.ts'
+import { isServiceAccepted } from '../cluster/data/accepted-risk.ts'
+import type { MissingData } from '../cluster/data/local-data.ts'
+import {
+  explainMissingData,
+  findMissingData,
+  isOnlyCache,
+  isPath,
+  mayHaveLeftData,
+} from '../cluster/data/local-data.ts'
+import { findSharedData } from '../cluster/data/shared-data.ts'
 import { findNotableServices } from '../cluster/notable.ts'
 import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
-import { findSharedData } from '../cluster/shared-data.ts'
-import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../cluster/updates/update-progress.ts'
 import type { Service } from '../snapshot/service.ts'
 import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
 import { formatSubjects, serviceSubject, slotSubject } from './subject.ts'

@@ -1,8 +1,8 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatCount } from '../../basics/text.ts'
-import { adviseUnlock, listMaybeLocked } from '../cluster/autolock.ts'
 import type { Cluster, ClusterNode, Quorum, QuorumAdvice } from '../cluster/cluster.ts'
-import { isDraining } from '../cluster/find-activity.ts'
+import { adviseUnlock, listMaybeLocked } from '../cluster/managers/autolock.ts'
+import { isDraining } from '../cluster/slots/find-activity.ts'
 import { MAX_MANAGERS } from '../rules/quorum.ts'
 import type { Finding } from './finding.ts'
 

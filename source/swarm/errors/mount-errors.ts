@@ -1,8 +1,8 @@
-import { explainReferenceReplacement, findReferenceInError } from '../cluster/removed-references.ts'
-import { hasServiceRun } from '../cluster/replacement.ts'
-import { readPreviousVersion } from '../cluster/task-version.ts'
-import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
-import { findOldVolume, type OldVolume } from '../cluster/volume-options.ts'
+import { findOldVolume, type OldVolume } from '../cluster/data/volume-options.ts'
+import { hasServiceRun } from '../cluster/placement/replacement.ts'
+import { explainReferenceReplacement, findReferenceInError } from '../cluster/updates/removed-references.ts'
+import { readPreviousVersion } from '../cluster/updates/task-version.ts'
+import { hasUnfinishedUpdate } from '../cluster/updates/update-progress.ts'
 import { isRollbackState } from '../rules/update-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import {

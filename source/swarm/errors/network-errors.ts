@@ -1,4 +1,4 @@
-import { findAddressUse } from '../cluster/address-use.ts'
+import { findAddressUse } from '../cluster/placement/address-use.ts'
 import { parseSubnet, subnetsOverlap } from '../rules/subnets.ts'
 import type { Network } from '../snapshot/network.ts'
 import {

@@ -1,8 +1,13 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { capitalise, capitaliseFirstLetter, joinSentences } from '../../basics/text.ts'
-import { formatSystemConstraint, listSystems, listUsedSystems, mayChangeSystem } from '../cluster/operating-systems.ts'
-import { findAllowedNodes } from '../cluster/placement.ts'
-import { findRejectingNodes } from '../cluster/replacement.ts'
+import {
+  formatSystemConstraint,
+  listSystems,
+  listUsedSystems,
+  mayChangeSystem,
+} from '../cluster/placement/operating-systems.ts'
+import { findAllowedNodes } from '../cluster/placement/placement.ts'
+import { findRejectingNodes } from '../cluster/placement/replacement.ts'
 import { removeDigest, repositoryOf } from '../rules/images.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import type { KnownError } from './known-error.ts'

@@ -1,7 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { memoize } from '../../basics/memoize.ts'
 import type { Slot } from '../../swarm/cluster/cluster.ts'
-import type { UpdateDescription } from '../../swarm/cluster/updates.ts'
+import type { UpdateDescription } from '../../swarm/cluster/updates/updates.ts'
 import type { Severity } from '../../swarm/doctor/finding.ts'
 import type { NodeAvailability } from '../../swarm/rules/node-spec.ts'
 import type { TaskActivity } from '../../swarm/rules/task-activity.ts'

@@ -15,7 +15,7 @@ import { formatDockerCommand, type Operation, type OperationKind } from '../../.
 import { askBeforeFault } from '../../../source/operations/questions/quorum-questions.ts'
 import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
 import { diagnoseWithMaintenance } from '../../../source/operations/remedies/judge-cluster.ts'
-import { suggestRecovery } from '../../../source/swarm/cluster/recovery.ts'
+import { suggestRecovery } from '../../../source/swarm/cluster/managers/recovery.ts'
 import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
 import { maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
 import { commandRows, toPrintableCommand } from '../../../source/text/command.ts'

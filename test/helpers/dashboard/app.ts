@@ -14,7 +14,7 @@ import type { Preferences, Settings, State } from '../../../source/dashboard/sta
 import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
 import type { Plan } from '../../../source/operations/plan/plan.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import type { NodeInventory, PullStatus, ServiceContainer } from '../../../source/swarm/cluster/inventory.ts'
+import type { NodeInventory, PullStatus, ServiceContainer } from '../../../source/swarm/cluster/data/inventory.ts'
 import type { ConnectionSettings } from '../../../source/swarm/connection/connection-settings.ts'
 import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
 import type { LoginUse, RegistryAnswer } from '../../../source/swarm/connection/image-lookup.ts'

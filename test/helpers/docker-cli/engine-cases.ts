@@ -1,5 +1,5 @@
 import type { ApiTaskSpec } from '../../../source/swarm/api/task.ts'
-import { compareEngineVersions } from '../../../source/swarm/cluster/engine-versions.ts'
+import { compareEngineVersions } from '../../../source/swarm/cluster/engines/engine-versions.ts'
 
 /**
  * A service for the engine's checks. `yaml`: its settings in a stack file, or `flags` if only the CLI has them.

@@ -6,7 +6,7 @@ import { findRemedies } from '../../../source/operations/remedies/find-remedies.
 import { diagnoseWithMaintenance } from '../../../source/operations/remedies/judge-cluster.ts'
 import { formatRemedy } from '../../../source/operations/remedies/remedy.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
-import { findNodeLocalMounts, formatMountName } from '../../../source/swarm/cluster/local-data.ts'
+import { findNodeLocalMounts, formatMountName } from '../../../source/swarm/cluster/data/local-data.ts'
 import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
 import { reportAdvice } from '../builders/cluster.ts'
 import { ADVISED_COMMANDS } from './advised-commands.ts'

@@ -8,8 +8,8 @@ import { colourOf } from '../../../source/operations/consequences/consequence.ts
 import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { findInventoryRisks } from '../../../source/operations/risks/inventory-risks.ts'
 import { listExpectedMoves } from '../../../source/operations/risks/service-moves.ts'
-import { mayHoldData } from '../../../source/swarm/cluster/data-history.ts'
-import { NO_INVENTORY } from '../../../source/swarm/cluster/inventory.ts'
+import { mayHoldData } from '../../../source/swarm/cluster/data/data-history.ts'
+import { NO_INVENTORY } from '../../../source/swarm/cluster/data/inventory.ts'
 import { carryOut } from '../../helpers/operations/carry-out.ts'
 import {
   planRequests,

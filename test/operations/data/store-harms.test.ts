@@ -7,7 +7,7 @@ import { colourOf } from '../../../source/operations/consequences/consequence.ts
 import { createEditOperation } from '../../../source/operations/edit-service.ts'
 import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { judgeCluster } from '../../../source/operations/remedies/judge-cluster.ts'
-import { NO_INVENTORY } from '../../../source/swarm/cluster/inventory.ts'
+import { NO_INVENTORY } from '../../../source/swarm/cluster/data/inventory.ts'
 import { carryOut } from '../../helpers/operations/carry-out.ts'
 import { planRequests, printPlan, withContainer, withTaskSettings } from '../../helpers/operations/command-plans.ts'
 import { changeImage, forceUpdate, onNode, scale, serviceIdIn } from '../../helpers/planning-builders.ts'

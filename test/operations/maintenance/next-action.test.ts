@@ -8,7 +8,7 @@ import {
 } from '../../../source/operations/maintenance/maintenance.ts'
 import { decideNextAction, holdAfterFailure } from '../../../source/operations/maintenance/next-action.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
-import { STEADY_MS } from '../../../source/swarm/cluster/stability.ts'
+import { STEADY_MS } from '../../../source/swarm/cluster/slots/stability.ts'
 import { apiManager, apiService, apiTask, apiTasks, NOW, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 import {

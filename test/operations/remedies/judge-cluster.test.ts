@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import { findForcedCluster, listRecoverySteps } from '../../../source/swarm/cluster/recovery.ts'
+import { findForcedCluster, listRecoverySteps } from '../../../source/swarm/cluster/managers/recovery.ts'
 import { apiManager, apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
 import { largeReading, troubledReading } from '../../helpers/builders/readings.ts'

@@ -9,7 +9,7 @@ import { judgeCluster } from '../../../source/operations/remedies/judge-cluster.
 import { formatRemedy, operationRemedy } from '../../../source/operations/remedies/remedy.ts'
 import { dropImpliedRisks } from '../../../source/operations/risks/find-new-risks.ts'
 import { findRisks } from '../../../source/operations/risks/find-risks.ts'
-import { explainTaskState } from '../../../source/swarm/cluster/explain-state.ts'
+import { explainTaskState } from '../../../source/swarm/cluster/slots/explain-state.ts'
 import { findBrokenObjects } from '../../../source/swarm/doctor/broken-objects.ts'
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
 import { clusterOf, reportAdvice, serviceNamed } from '../../helpers/builders/cluster.ts'

@@ -1,6 +1,6 @@
 import type { Operation } from '../../../source/operations/operation.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import { STEADY_MS } from '../../../source/swarm/cluster/stability.ts'
+import { STEADY_MS } from '../../../source/swarm/cluster/slots/stability.ts'
 import { isAtRest } from '../compare-plans/at-rest.ts'
 import { rehearseAndDo } from '../compare-plans/rehearse-and-do.ts'
 import { engineOf, readNow, watchSwarm } from '../compare-plans/watch-swarm.ts'

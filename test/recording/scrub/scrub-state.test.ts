@@ -7,7 +7,7 @@ import { newTrustRootExpiringAt } from '../../../source/simulator/state/root-cer
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiNetwork } from '../../../source/swarm/api/network.ts'
 import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
-import { evaluatePlacement } from '../../../source/swarm/cluster/placement.ts'
+import { evaluatePlacement } from '../../../source/swarm/cluster/placement/placement.ts'
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
 import { readMounts } from '../../../source/swarm/snapshot/mount.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { findNodeLocalMounts } from '../../../source/swarm/cluster/local-data.ts'
+import { findNodeLocalMounts } from '../../../source/swarm/cluster/data/local-data.ts'
 import { readMounts } from '../../../source/swarm/snapshot/mount.ts'
 import { bind, MOUNTS, readOnly, volume } from '../../helpers/builders/mounts.ts'
 

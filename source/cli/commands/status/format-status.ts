@@ -13,8 +13,8 @@ import {
   formatRunningTasks,
   formatServiceMode,
 } from '../../../swarm/cluster/docker-format.ts'
-import { formatTaskTotal } from '../../../swarm/cluster/shortage.ts'
-import { describeUpdate } from '../../../swarm/cluster/updates.ts'
+import { formatTaskTotal } from '../../../swarm/cluster/slots/shortage.ts'
+import { describeUpdate } from '../../../swarm/cluster/updates/updates.ts'
 import type { Severity } from '../../../swarm/doctor/finding.ts'
 import { determineVerdict, type Verdict } from '../../../swarm/doctor/verdict.ts'
 import { measureWidest } from '../../../text/cut-name.ts'

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../basics/text.ts'
-import { UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
+import { UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/managers/autolock.ts'
 import type { OpenForm } from '../../state/form.ts'
 import type { FormDefinition } from '../forms/form.ts'
 import { sendUnlockKey } from './unlock-manager.ts'

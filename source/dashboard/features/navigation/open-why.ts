@@ -1,16 +1,21 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
-import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { isInCrashLoop } from '../../../swarm/cluster/crash-loops.ts'
-import { findReplacementBlocker } from '../../../swarm/cluster/down-reason.ts'
-import { findMissingData } from '../../../swarm/cluster/local-data.ts'
-import { canTakeTasks, findAllowedNodes, formatUnavailability, hasNoNode } from '../../../swarm/cluster/placement.ts'
+import { findMissingData } from '../../../swarm/cluster/data/local-data.ts'
+import { findAbsentNodeState } from '../../../swarm/cluster/engines/absent-node.ts'
+import {
+  canTakeTasks,
+  findAllowedNodes,
+  formatUnavailability,
+  hasNoNode,
+} from '../../../swarm/cluster/placement/placement.ts'
 import { countsAsFailure } from '../../../swarm/cluster/service-kind.ts'
-import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
-import { findWorstSlot, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
+import { isInCrashLoop } from '../../../swarm/cluster/slots/crash-loops.ts'
+import { findReplacementBlocker } from '../../../swarm/cluster/slots/down-reason.ts'
+import { findBlockedSlots } from '../../../swarm/cluster/slots/shortage.ts'
+import { findWorstSlot, rateSlotUrgency } from '../../../swarm/cluster/slots/slot-task.ts'
 import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
-import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/updates/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { type Finding, isLastingProblem } from '../../../swarm/doctor/finding.ts'
 import { hasFailed, hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'

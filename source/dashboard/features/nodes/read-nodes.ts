@@ -1,7 +1,7 @@
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { listServiceContainers, listTaskContainers } from '../../../swarm/cluster/inventory.ts'
+import { listServiceContainers, listTaskContainers } from '../../../swarm/cluster/data/inventory.ts'
 import {
   hasNodeRefusedLogin,
   isSshFailure,

@@ -1,5 +1,5 @@
 import { HOUR_MS, MINUTE_MS } from '../../../basics/time-units.ts'
-import type { PullStatus } from '../../../swarm/cluster/inventory.ts'
+import type { PullStatus } from '../../../swarm/cluster/data/inventory.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { ImageChecked } from '../../state/inventory.ts'

@@ -13,7 +13,7 @@ import type { Reminder, Sequence, SequenceStop, SequenceTitle, WayBack } from '.
 import { findUpdatedServiceId, formatSequenceStop, listVersionNames } from '../../../operations/sequence.ts'
 import type { SequenceLeftovers, SequenceResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { STEADY_MS } from '../../../swarm/cluster/stability.ts'
+import { STEADY_MS } from '../../../swarm/cluster/slots/stability.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, notifyNotDone, withOperations } from '../../state/change-state.ts'

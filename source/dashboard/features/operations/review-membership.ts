@@ -4,7 +4,7 @@ import type { InitSwarm, LeaveSwarm } from '../../../operations/membership/membe
 import type { Question } from '../../../operations/questions/question.ts'
 import type { ApiMachine } from '../../../swarm/api/simulation.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { findMember } from '../../../swarm/cluster/quorum.ts'
+import { findMember } from '../../../swarm/cluster/managers/quorum.ts'
 import { isPlainHostname } from '../../../swarm/nodes/node-problem.ts'
 import { listDroppedManagers } from '../../state/dropped-managers.ts'
 import { hostUrl } from '../../state/hosts.ts'

@@ -1,6 +1,6 @@
 import { formatAlternatives, formatList, formatNames } from '../../../basics/name-lists.ts'
-import { formatLocked } from '../../../swarm/cluster/autolock.ts'
-import type { QuorumRecovery } from '../../../swarm/cluster/recovery.ts'
+import { formatLocked } from '../../../swarm/cluster/managers/autolock.ts'
+import type { QuorumRecovery } from '../../../swarm/cluster/managers/recovery.ts'
 import { RESCUE_MANAGER } from '../../../swarm/connection/engine-problem.ts'
 import { BLANK_LINE, type Passage, type Prose } from '../../../text/passage.ts'
 import { span } from '../../../text/row.ts'

@@ -1,7 +1,7 @@
 import { formatShellCommand } from '../../../basics/shell-command.ts'
 import type { Fault, NewCluster } from '../../../operations/questions/question.ts'
-import { UNLOCK_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { UNLOCK_COMMAND } from '../../../swarm/cluster/managers/autolock.ts'
 import {
   findForcedCluster,
   lacksAddress,
@@ -10,7 +10,7 @@ import {
   type RecoveryStep,
   suggestRecovery,
   suggestRecoveryByAddresses,
-} from '../../../swarm/cluster/recovery.ts'
+} from '../../../swarm/cluster/managers/recovery.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, notifyNoEffect, notifyNotDone, withRecovery } from '../../state/change-state.ts'

@@ -1,4 +1,4 @@
-import { identifyCause, MAX_SERIES_BREAK_MS } from '../../../swarm/cluster/failure-series.ts'
+import { identifyCause, MAX_SERIES_BREAK_MS } from '../../../swarm/cluster/slots/failure-series.ts'
 import type { NameLookup } from '../../../swarm/snapshot/task.ts'
 import { countOnce, findChangedService, type TaskEndEvent, toEventFacts } from '../../state/journal.ts'
 import { serviceOfTaskName } from '../../state/journal-text.ts'

@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
+import { findMostRelevantTask } from '../../../swarm/cluster/slots/slot-task.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { explainAbsence } from '../../../swarm/cluster/absent-node.ts'
 import { formatShortImage, formatTaskState } from '../../../swarm/cluster/docker-format.ts'
+import { explainAbsence } from '../../../swarm/cluster/engines/absent-node.ts'
 import {
   createFailureKey,
   type EndedTaskGroup,
   formatFailureCount,
   formatFailureTiming,
-} from '../../../swarm/cluster/failures.ts'
-import { describeTaskEnd, formatFailureReason, shortenPullError } from '../../../swarm/cluster/task-end.ts'
+} from '../../../swarm/cluster/slots/failures.ts'
+import { describeTaskEnd, formatFailureReason, shortenPullError } from '../../../swarm/cluster/slots/task-end.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { measureRuntime, type ObservedTask, type Runtime, type TaskLife } from '../../../swarm/life/task-life.ts'
 import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'

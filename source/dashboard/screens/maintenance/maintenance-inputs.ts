@@ -14,7 +14,7 @@ import {
 } from '../../../operations/risks/inventory-risks.ts'
 import type { ServiceMove } from '../../../operations/risks/service-moves.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import type { Inventory } from '../../../swarm/cluster/inventory.ts'
+import type { Inventory } from '../../../swarm/cluster/data/inventory.ts'
 import { listReachableHosts } from '../../state/hosts.ts'
 import { lacksRegistryAnswer } from '../../state/inventory.ts'
 import { isStale } from '../../state/last-known.ts'

@@ -9,8 +9,8 @@ import {
   formatSystemChange,
   isRebootStillDue,
 } from '../../../operations/maintenance/work-result.ts'
-import { findAllowedNodes, isTiedToNode } from '../../../swarm/cluster/placement.ts'
-import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
+import { findAllowedNodes, isTiedToNode } from '../../../swarm/cluster/placement/placement.ts'
+import { readPreviousVersion } from '../../../swarm/cluster/updates/task-version.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { State } from '../../state/state.ts'

@@ -1,6 +1,6 @@
 import { memoizePair } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { findActivity } from '../../../swarm/cluster/find-activity.ts'
+import { findActivity } from '../../../swarm/cluster/slots/find-activity.ts'
 import { formatTaskName } from '../../../swarm/snapshot/task.ts'
 import type { State } from '../../state/state.ts'
 import { factsDetail, tableDetail, textDetail } from '../details/details.tsx'

@@ -8,7 +8,7 @@ import { explainEngineState } from '../../../operations/remedies/remedies-for-no
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { formatAge, formatPlatform, nameTaskState } from '../../../swarm/cluster/docker-format.ts'
-import { findActivity, formatBusyTasks, isDraining } from '../../../swarm/cluster/find-activity.ts'
+import { findActivity, formatBusyTasks, isDraining } from '../../../swarm/cluster/slots/find-activity.ts'
 import { maskSetting } from '../../../swarm/masking/mask-text.ts'
 import type { NodeHealth } from '../../../swarm/nodes/health.ts'
 import { lacksAccess, type NodeProblem } from '../../../swarm/nodes/node-problem.ts'

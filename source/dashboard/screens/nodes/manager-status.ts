@@ -1,5 +1,5 @@
 import { formatManagerStatus } from '../../../swarm/cluster/docker-format.ts'
-import { findMember } from '../../../swarm/cluster/quorum.ts'
+import { findMember } from '../../../swarm/cluster/managers/quorum.ts'
 import type { Node } from '../../../swarm/snapshot/node.ts'
 import { type Row, type Span, span } from '../../../text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'

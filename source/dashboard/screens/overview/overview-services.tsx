@@ -6,9 +6,9 @@ import {
   formatRatio,
   formatShortImage,
 } from '../../../swarm/cluster/docker-format.ts'
-import { formatTaskTotal } from '../../../swarm/cluster/shortage.ts'
+import { formatTaskTotal } from '../../../swarm/cluster/slots/shortage.ts'
 import { isStoppedWithStack } from '../../../swarm/cluster/stacks.ts'
-import { hasUnfinishedUpdate, isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate, isUpdateRunning } from '../../../swarm/cluster/updates/update-progress.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
 import { findTag } from '../../../text/cut-name.ts'
 import { addMargins, type Row, type Span, span } from '../../../text/row.ts'

@@ -1,8 +1,8 @@
 import { formatNames } from '../../../basics/name-lists.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findIrregularServices } from '../../../swarm/cluster/notable.ts'
-import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
-import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
+import { hasServiceRun } from '../../../swarm/cluster/placement/replacement.ts'
+import { isUpdateRunning } from '../../../swarm/cluster/updates/update-progress.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import type { State } from '../../state/state.ts'
 

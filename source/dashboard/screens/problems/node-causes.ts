@@ -1,5 +1,5 @@
-import { findEngineAddresses } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { findEngineAddresses } from '../../../swarm/cluster/engines/absent-node.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { formatRestart } from '../../../swarm/doctor/check-outages.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'

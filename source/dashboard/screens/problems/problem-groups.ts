@@ -1,7 +1,7 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { readLock } from '../../../operations/maintenance/lock.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { formatUnavailability } from '../../../swarm/cluster/placement.ts'
+import { formatUnavailability } from '../../../swarm/cluster/placement/placement.ts'
 import { findBlockers, formatWaitingServices } from '../../../swarm/doctor/blockers.ts'
 import type { State } from '../../state/state.ts'
 import type { Cause } from './cause.ts'

@@ -2,19 +2,23 @@ import { EXIT_SIGABRT, EXIT_SIGTERM } from '../../../basics/exit-codes.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
-import { findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
-import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from '../../../swarm/cluster/failure-series.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
-import { findRestartRule } from '../../../swarm/cluster/shortage.ts'
-import { judgeSlot } from '../../../swarm/cluster/slot-condition.ts'
-import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
-import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
+import { findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/slots/down-reason.ts'
+import {
+  findFailureSeries,
+  MAX_SERIES_BREAK_MS,
+  selectLatestCause,
+} from '../../../swarm/cluster/slots/failure-series.ts'
+import { findRestartRule } from '../../../swarm/cluster/slots/shortage.ts'
+import { judgeSlot } from '../../../swarm/cluster/slots/slot-condition.ts'
+import { findWorstSlot } from '../../../swarm/cluster/slots/slot-task.ts'
+import { shortenTaskError } from '../../../swarm/cluster/slots/task-end.ts'
 import {
   findNewestFailureIfPaused,
   findTaskThatStoppedUpdate,
   findUpdateStop,
   hasUnfinishedUpdate,
-} from '../../../swarm/cluster/update-progress.ts'
+} from '../../../swarm/cluster/updates/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'

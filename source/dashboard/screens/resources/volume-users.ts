@@ -1,6 +1,6 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { fillMountSource } from '../../../swarm/cluster/task-volumes.ts'
+import { fillMountSource } from '../../../swarm/cluster/data/task-volumes.ts'
 import { matchesMountSource } from '../../../swarm/rules/cluster-volumes.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'

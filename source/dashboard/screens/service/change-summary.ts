@@ -9,7 +9,7 @@ import {
 } from '../../../operations/consequences/setting-changes.ts'
 import { formatAgeInMinutes } from '../../../swarm/cluster/docker-format.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
-import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
+import { readPreviousVersion } from '../../../swarm/cluster/updates/task-version.ts'
 import type { SettingChange } from '../../../swarm/snapshot/diff-specs.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'

@@ -1,7 +1,7 @@
 import { listNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { evaluatePlacement, formatUnavailability } from '../../../swarm/cluster/placement.ts'
+import { evaluatePlacement, formatUnavailability } from '../../../swarm/cluster/placement/placement.ts'
 import { span } from '../../../text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import { type Fact, type FactLine, fact, factList, heading } from '../../components/facts/fact.ts'

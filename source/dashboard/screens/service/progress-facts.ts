@@ -12,15 +12,15 @@ import {
   formatUpdateState,
   nameTaskState,
 } from '../../../swarm/cluster/docker-format.ts'
-import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
-import { findActivity } from '../../../swarm/cluster/find-activity.ts'
-import { findPendingCause, withPendingCause } from '../../../swarm/cluster/pending-tasks.ts'
+import { findPendingCause, withPendingCause } from '../../../swarm/cluster/placement/pending-tasks.ts'
+import { explainDownReason } from '../../../swarm/cluster/slots/down-reason.ts'
+import { findActivity } from '../../../swarm/cluster/slots/find-activity.ts'
 import {
   explainExitCode,
   hasProbablyFailedHealthCheck,
   PROBABLY_UNHEALTHY,
   shortenPullError,
-} from '../../../swarm/cluster/task-end.ts'
+} from '../../../swarm/cluster/slots/task-end.ts'
 import {
   explainStoppedUpdate,
   findNewestFailureIfPaused,
@@ -29,13 +29,13 @@ import {
   hasUnfinishedUpdate,
   listUpdateFailures,
   type SlotProgress,
-} from '../../../swarm/cluster/update-progress.ts'
+} from '../../../swarm/cluster/updates/update-progress.ts'
 import {
   describeUpdate,
   findActiveUpdateSettings,
   findStalledUpdate,
   type StalledUpdate,
-} from '../../../swarm/cluster/updates.ts'
+} from '../../../swarm/cluster/updates/updates.ts'
 import { formatErrorCause } from '../../../swarm/errors/explain-error.ts'
 import { hasFailed } from '../../../swarm/life/outcome.ts'
 import { stateRank } from '../../../swarm/rules/task-states.ts'

@@ -1,6 +1,6 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/updates/update-progress.ts'
 import { type Fact, heading, listSections } from '../../components/facts/fact.ts'
 import type { State } from '../../state/state.ts'
 import { factsDetail, slotsDetail } from '../details/details.tsx'

@@ -12,17 +12,17 @@ import {
   formatReplicas,
   formatServiceMode,
 } from '../../../swarm/cluster/docker-format.ts'
-import { findSuspectPeer } from '../../../swarm/cluster/down-peers.ts'
-import { hasNoNode } from '../../../swarm/cluster/placement.ts'
-import { findUnplacedReplacements, formatShortageCause } from '../../../swarm/cluster/shortage.ts'
-import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
-import { findUpdateStop, formatUpdateStop } from '../../../swarm/cluster/update-progress.ts'
+import { hasNoNode } from '../../../swarm/cluster/placement/placement.ts'
+import { findUnplacedReplacements, formatShortageCause } from '../../../swarm/cluster/slots/shortage.ts'
+import { shortenTaskError } from '../../../swarm/cluster/slots/task-end.ts'
+import { findSuspectPeer } from '../../../swarm/cluster/updates/down-peers.ts'
+import { findUpdateStop, formatUpdateStop } from '../../../swarm/cluster/updates/update-progress.ts'
 import {
   describeUpdate,
   findStalledUpdate,
   formatNoProgress,
   type UpdateDescription,
-} from '../../../swarm/cluster/updates.ts'
+} from '../../../swarm/cluster/updates/updates.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { type ServiceUpdateStatus, stackOf } from '../../../swarm/snapshot/service.ts'

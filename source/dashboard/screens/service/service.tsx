@@ -1,4 +1,4 @@
-import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/updates/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import type { Area } from '../../components/area.ts'
 import type { Fact } from '../../components/facts/fact.ts'

@@ -1,6 +1,6 @@
 /* The container of a failed task has facts that the managers lack: the output of its health check, and whether it ran out of memory. */
 
-import { createFailureKey } from '../../../swarm/cluster/failures.ts'
+import { createFailureKey } from '../../../swarm/cluster/slots/failures.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
 import { QUIET, STRONG } from '../../../text/theme/theme.ts'

@@ -12,7 +12,7 @@ import {
 import { remediesForPendingSlot } from '../../../operations/remedies/remedies-for-pending.ts'
 import { remediesForStoppedUpdate } from '../../../operations/remedies/remedies-for-update.ts'
 import type { Proposal, Remedy } from '../../../operations/remedies/remedy.ts'
-import { findMissingData } from '../../../swarm/cluster/local-data.ts'
+import { findMissingData } from '../../../swarm/cluster/data/local-data.ts'
 import { KEEPS_RUNNING_LABEL } from '../../../swarm/cluster/service-kind.ts'
 import { checkExtraTasks } from '../../../swarm/doctor/check-extra-tasks.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'

@@ -2,9 +2,9 @@
 
 import type { LogTailRef } from '../../../swarm/api/references.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { createFailureKey } from '../../../swarm/cluster/failures.ts'
-import { explainLogDriver } from '../../../swarm/cluster/log-driver.ts'
+import { explainLogDriver } from '../../../swarm/cluster/engines/log-driver.ts'
 import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
+import { createFailureKey } from '../../../swarm/cluster/slots/failures.ts'
 import { hasFailedToStart } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'

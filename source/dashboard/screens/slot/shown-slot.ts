@@ -1,8 +1,8 @@
 /* The slot whose page is on the screen. */
 
 import { EXIT_SIGKILL } from '../../../basics/exit-codes.ts'
-import { normaliseError } from '../../../swarm/cluster/failure-series.ts'
 import { hasEndedBadly } from '../../../swarm/cluster/service-kind.ts'
+import { normaliseError } from '../../../swarm/cluster/slots/failure-series.ts'
 import { UNHEALTHY_ERROR } from '../../../swarm/life/outcome.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { currentView } from '../../state/screen.ts'

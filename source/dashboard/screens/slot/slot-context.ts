@@ -1,7 +1,7 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { findCurrentDownReason } from '../../../swarm/cluster/down-reason.ts'
+import { findCurrentDownReason } from '../../../swarm/cluster/slots/down-reason.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { type ContainerEnds, NO_CONTAINER_ENDS } from '../../../swarm/snapshot/container-end.ts'
 import { type Network, readNetworkList } from '../../../swarm/snapshot/network.ts'

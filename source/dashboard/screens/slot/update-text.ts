@@ -1,17 +1,17 @@
 import { capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { isInCrashLoop } from '../../../swarm/cluster/crash-loops.ts'
-import { normaliseError } from '../../../swarm/cluster/failure-series.ts'
-import { findBlockedSlots, findUnplacedReplacements } from '../../../swarm/cluster/shortage.ts'
-import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
-import { judgePauseOutlook } from '../../../swarm/cluster/update-condition.ts'
+import { isInCrashLoop } from '../../../swarm/cluster/slots/crash-loops.ts'
+import { normaliseError } from '../../../swarm/cluster/slots/failure-series.ts'
+import { findBlockedSlots, findUnplacedReplacements } from '../../../swarm/cluster/slots/shortage.ts'
+import { shortenTaskError } from '../../../swarm/cluster/slots/task-end.ts'
+import { judgePauseOutlook } from '../../../swarm/cluster/updates/update-condition.ts'
 import {
   countOldTasks,
   findUpdateStop,
   formatUpdateStop,
   hasUnfinishedUpdate,
-} from '../../../swarm/cluster/update-progress.ts'
-import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
+} from '../../../swarm/cluster/updates/update-progress.ts'
+import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates/updates.ts'
 import { isPausedState } from '../../../swarm/rules/update-states.ts'
 import { wasRolledBack } from '../../../swarm/snapshot/service.ts'
 import { explainSlot } from './explanation.ts'

@@ -3,20 +3,20 @@ import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durat
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, capitaliseFirstLetter } from '../../../basics/text.ts'
 import { HOUR_MS, MINUTE_MS } from '../../../basics/time-units.ts'
-import { explainAbsence, findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterService, DownReason, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatAge, formatIdleReason, formatTaskState } from '../../../swarm/cluster/docker-format.ts'
+import { explainAbsence, findAbsentNodeState } from '../../../swarm/cluster/engines/absent-node.ts'
+import { withPendingCause } from '../../../swarm/cluster/placement/pending-tasks.ts'
+import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import {
   explainDownReason,
   findCurrentDownReason,
   findFailingReason,
   findReplacementBlocker,
-} from '../../../swarm/cluster/down-reason.ts'
-import { findActivity } from '../../../swarm/cluster/find-activity.ts'
-import { withPendingCause } from '../../../swarm/cluster/pending-tasks.ts'
-import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
-import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
-import { formatRestarted, shortenPullError } from '../../../swarm/cluster/task-end.ts'
+} from '../../../swarm/cluster/slots/down-reason.ts'
+import { findActivity } from '../../../swarm/cluster/slots/find-activity.ts'
+import { findActiveTask } from '../../../swarm/cluster/slots/slot-task.ts'
+import { formatRestarted, shortenPullError } from '../../../swarm/cluster/slots/task-end.ts'
 import { formatNodesOf } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'

@@ -1,6 +1,6 @@
 import { memoizeLast, memoizePair } from '../../../basics/memoize.ts'
 import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
-import { findVersion, findWantedVersion } from '../../../swarm/cluster/task-version.ts'
+import { findVersion, findWantedVersion } from '../../../swarm/cluster/updates/task-version.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'

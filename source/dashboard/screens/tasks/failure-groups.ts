@@ -1,6 +1,6 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { type EndedTaskGroup, groupFailures } from '../../../swarm/cluster/failures.ts'
+import { type EndedTaskGroup, groupFailures } from '../../../swarm/cluster/slots/failures.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'

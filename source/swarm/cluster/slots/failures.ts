@@ -1,0 +1,104 @@
+import { formatShortDuration } from '../../../basics/durations.ts'
+import { formatOnNodes } from '../../../basics/name-lists.ts'
+import { compareNaturally } from '../../../basics/text.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
+import { hasFailedOrWasLost } from '../../life/outcome.ts'
+import { measureSeenRuntime } from '../../life/task-life.ts'
+import type { TaskState } from '../../rules/task-states.ts'
+import { formatNodeName, type Loss, type NameLookup, type Task } from '../../snapshot/task.ts'
+import { groupByCause, identifyCause, toFailureFacts } from './failure-series.ts'
+
+/**
+ * Ended tasks with the same cause. Times are milliseconds since 1970, by the swarm's clock.
+ */
+export type EndedTaskGroup = {
+  /** Unique among the groups. */
+  readonly key: string
+  readonly state: TaskState
+  /** The error of the latest failure; `''` if it has none. Untrusted text. */
+  readonly error: string
+  readonly exitCode: number | null
+  readonly lostWith: Loss | null
+  readonly count: number
+  /** Names in natural order. */
+  readonly nodes: readonly string[]
+  readonly images: readonly string[]
+  readonly firstAt: number
+  readonly lastAt: number
+  /** The usual time between the latest failures; `null` for fewer than three. */
+  readonly typicalIntervalMs: number | null
+  /** The usual runtime of the latest tasks; `null` if no start was observed. */
+  readonly typicalRuntimeMs: number | null
+}
+
+/** Groups failed tasks by their cause. The group with the latest failure comes first. */
+export function groupFailures(
+  tasks: readonly Task[],
+  names: Omit<NameLookup, 'serviceById'>,
+  isFailure: (task: Task) => boolean = hasFailedOrWasLost,
+): readonly EndedTaskGroup[] {
+  return groupByCause(tasks.filter(isFailure), toFailureFacts, 'whole history').map(group =>
+    describeGroup(createFailureKey(group[0]), group, names),
+  )
+}
+
+/** Failures with the same key belong to one group. */
+export const createFailureKey = (task: Task): string => identifyCause(toFailureFacts(task))
+
+export function describeGroup(
+  key: string,
+  members: readonly Task[],
+  names: Omit<NameLookup, 'serviceById'>,
+): EndedTaskGroup {
+  const newestFirst = members.toSorted((a, b) => b.stateAt - a.stateAt)
+  const times = newestFirst.map(task => task.stateAt)
+  const intervals = times.slice(1).map((at, index) => (times[index] ?? at) - at)
+  const [latest] = newestFirst
+  if (latest === undefined) throw new Error('A group of failures is never empty')
+  const nodes = new Set(members.flatMap(task => (task.nodeId === '' ? [] : [formatNodeName(task.nodeId, names)])))
+  return {
+    key,
+    state: latest.state,
+    error: latest.error,
+    exitCode: latest.exitCode,
+    lostWith: toFailureFacts(latest).lostWith,
+    count: members.length,
+    nodes: [...nodes].toSorted(compareNaturally),
+    images: [...new Set(newestFirst.map(task => task.image))],
+    firstAt: times.at(-1) ?? latest.stateAt,
+    lastAt: latest.stateAt,
+    typicalIntervalMs: intervals.length < 2 ? null : findUsualValue(intervals),
+    typicalRuntimeMs: findUsualValue(newestFirst.flatMap(task => measureSeenRuntime(task) ?? [])),
+  }
+}
+
+/** The median of the latest three values, or the smaller of two. An old crash must not hide the pace of a present loop. */
+function findUsualValue(newestFirst: readonly number[]): number | null {
+  const latest = newestFirst.slice(0, 3).sort((a, b) => a - b)
+  return latest[Math.floor((latest.length - 1) / 2)] ?? null
+}
+
+/**
+ * Formats the number of failures, their period and their nodes: `4 × in 2 min on w2, w4`; `once on w2`. Contains names
+ * of nodes: untrusted text.
+ */
+export function formatFailureCount({ count, nodes, firstAt, lastAt }: EndedTaskGroup): string {
+  const frequency = count === 1 ? 'once' : `${count} × in ${formatShortDuration(lastAt - firstAt)}`
+  return frequency + formatOnNodes(nodes)
+}
+
+/**
+ * The interval between failures and the runtime before them: `about every 12 s, after running for 2 s`. `''` if both
+ * are unknown. Tasks that fail at the same time, as when a machine stops, have no interval.
+ */
+export function formatFailureTiming({ typicalIntervalMs, typicalRuntimeMs }: EndedTaskGroup): string {
+  const every =
+    typicalIntervalMs === null || typicalIntervalMs < SECOND_MS
+      ? ''
+      : `about every ${formatShortDuration(typicalIntervalMs)}`
+  const ran =
+    typicalRuntimeMs === null
+      ? ''
+      : `after running for ${typicalRuntimeMs < SECOND_MS ? 'less than a second' : formatShortDuration(typicalRuntimeMs)}`
+  return [every, ran].filter(Boolean).join(', ')
+}
