@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import packageJson from '../../package.json' with { type: 'json' }
@@ -14,7 +14,6 @@ import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
 import { findFiles, ROOT, readText } from '../helpers/project-files.ts'
 import { OPTIONAL_ENDPOINTS, REQUIRED_ENDPOINTS } from '../helpers/servers/socket-proxy.ts'
 import { findTable, readFirstColumn } from './find-table.ts'
-import { findAll, readBlocks } from './markdown.ts'
 
 /** `UPDATE=1` writes the rows into the page. */
 function assertGenerated(name: string, rows: readonly (readonly string[])[]): void {
@@ -81,11 +80,12 @@ for (const [table, names] of [
   })
 }
 
-test('source/readme.md draws every folder of the source', () => {
-  const drawing = readBlocks(readText('source/readme.md')).find(({ text }) => text.startsWith('source/\n'))
-  const folders = readdirSync(join(ROOT, 'source'), { withFileTypes: true }).filter(entry => entry.isDirectory())
-  assert.deepEqual(
-    findAll(drawing?.text ?? '', /^ {2}(\w+)\/ /gm).toSorted(),
-    folders.map(({ name }) => name).toSorted(),
-  )
+test('each folder of the source is listed: in the readme of its parent, or else in its row above', () => {
+  const listFolders = folder =>
+    readdirSync(join(ROOT, folder), { withFileTypes: true }).flatMap(entry => (entry.isDirectory() ? entry.name : []))
+  const parents = ['source', ...listFolders('source').map(name => `source/${name}`), 'source/swarm/cluster']
+  for (const parent of parents) {
+    const page = existsSync(join(ROOT, parent, 'readme.md')) ? `${parent}/readme.md` : 'source/readme.md'
+    for (const name of listFolders(parent)) assert.ok(readText(page).includes(`\`${name}/\``), `${page}: ${name}/`)
+  }
 })
