@@ -1,4 +1,3 @@
-import { join } from 'node:path'
 import { defineConfig } from 'rolldown'
 import {
   bundleBlessed,
@@ -8,16 +7,7 @@ import {
   trimDockerode,
 } from './source/build/adapt-libraries.ts'
 import { collectNotices } from './source/build/notices.ts'
-import {
-  addFiles,
-  copyExitCodesForStart,
-  exportConstants,
-  inlineDashboardNames,
-  OUTPUT,
-  rewriteChunks,
-} from './source/build/output.ts'
-
-const FAST_SEGMENTER = join(import.meta.dirname, 'source/basics/fast-segmenter.ts')
+import { addFiles, copyExitCodesForStart, inlineDashboardNames, OUTPUT, rewriteChunks } from './source/build/output.ts'
 
 /**
  * Each file has these modules with their imports, except for those that an earlier file has. A command loads all screens
@@ -61,7 +51,6 @@ export default defineConfig([
     treeshake: { moduleSideEffects: [{ test: /\/node_modules\/ink\/build\/index\.js$/, sideEffects: false }] },
     transform: {
       define: { 'process.env.NODE_ENV': '"production"' },
-      inject: { 'Intl.Segmenter': [FAST_SEGMENTER, 'FastSegmenter'] },
     },
     plugins: [
       unpatchedCopies,
@@ -71,7 +60,6 @@ export default defineConfig([
       packFont,
       inlineDashboardNames,
       copyExitCodesForStart,
-      exportConstants,
       rewriteChunks,
       addFiles,
       notices,

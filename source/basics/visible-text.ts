@@ -1,5 +1,3 @@
-import { NARROW } from './fast-segmenter.ts'
-
 /**
  * Makes untrusted text safe for the terminal. Control characters and invisible characters are written out (`␛`, `␊`,
  * `\x9b`, `\u202e`), so that a name or an error from the cluster shows its content and cannot control the terminal.
@@ -40,6 +38,13 @@ const INVISIBLE_IN_JSON = /[\x7f-\x9f\p{Cf}\u2028\u2029]/gu
 const escapeForJson = (unit: number): string => `\\u${unit.toString(16).padStart(4, '0')}`
 
 const PRINTABLE_ASCII = /^[\x20-\x7e]*$/
+
+/**
+ * The characters outside ASCII that frames consist of: Latin letters, punctuation, arrows, lines, blocks, and Braille
+ * for charts. Each is a grapheme of its own and one cell wide. For a character class of a regular expression.
+ */
+export const NARROW =
+  '\\u00a0-\\u00ac\\u00ae-\\u024f\\u2010-\\u2027\\u203a\\u2190-\\u2193\\u221a\\u2260-\\u2265\\u2500-\\u259f\\u25a0\\u25b2\\u25b8\\u25be\\u25c6\\u25cb\\u25cf\\u25d0\\u2605\\u2717\\u2800-\\u28ff'
 
 /** Text that needs neither escapes nor measuring: each character takes one cell. Nearly every text matches. */
 export const PRINTABLE = new RegExp(`^[\\x20-\\x7e${NARROW}]*$`)

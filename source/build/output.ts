@@ -40,24 +40,6 @@ export const rewriteChunks: Plugin = {
   },
 }
 
-const CONSTANT = /^(?:const|class|(?:async )?function\*?) ([\w$]+)/gm
-const GETTER =
-  /^Object\.defineProperty\(exports, ["']([\w$]+)["'], \{\s*enumerable: true,\s*get: function ?\(\) \{\s*return ([\w$]+);\s*\}\s*\}\);/gm
-
-/**
- * Rolldown gives each export between two files a getter, in case its value changes. Loading hundreds of them delays the
- * first frame, so only variables keep theirs.
- */
-export const exportConstants: Plugin = {
-  name: 'export-constants',
-  renderChunk(code) {
-    const constants = new Set(Array.from(code.matchAll(CONSTANT), ([, name]) => name))
-    return code.replace(GETTER, (getter, name: string, value: string) =>
-      constants.has(value) ? `exports.${name} = ${value};` : getter,
-    )
-  },
-}
-
 export const inlineDashboardNames: Plugin = {
   name: 'inline-dashboard-names',
   load: id =>

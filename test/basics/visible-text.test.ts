@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
+import stringWidth from 'original-string-width'
 import { splitGraphemes, textWidth } from '../../source/basics/cells.ts'
-import { visibleJson, visibleText } from '../../source/basics/visible-text.ts'
+import { NARROW, PRINTABLE, visibleJson, visibleText } from '../../source/basics/visible-text.ts'
+import { GLYPHS } from '../../source/text/theme/glyphs.ts'
 import { seeded } from '../helpers/properties.ts'
 import { anyCharacter, hostileText } from '../helpers/texts/hostile-text.ts'
 
@@ -98,4 +101,19 @@ test('any JSON keeps its value and has no control characters', async () => {
     }),
     seeded(),
   )
+})
+
+const NARROW_CHARACTERS = Array.from({ length: 0x10000 }, (_, code) => String.fromCharCode(code)).filter(character =>
+  PRINTABLE.test(character),
+)
+
+test('a character that is measured by its length is one cell wide, and drawn as it is', () => {
+  const unseen = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\p{Mark}\p{Surrogate}]/u
+  const wrong = NARROW_CHARACTERS.filter(character => stringWidth(character) !== 1 || unseen.test(character))
+  assert.deepEqual(wrong, [])
+})
+
+test('all glyphs take the fast way, here and in the patch of string-width', () => {
+  assert.deepEqual(JSON.stringify(GLYPHS).match(new RegExp(`[^ -~${NARROW}]`, 'g')), null)
+  assert.ok(readFileSync('source/patches/string-width+8.3.0.patch', 'utf8').includes(NARROW))
 })

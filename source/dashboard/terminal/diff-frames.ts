@@ -1,4 +1,4 @@
-import { NARROW } from '../../basics/fast-segmenter.ts'
+import { NARROW } from '../../basics/visible-text.ts'
 import { changeStyle, PLAIN_STYLE, readCells, type StyledCells, styleOfSpace } from './styled-cells.ts'
 
 /**

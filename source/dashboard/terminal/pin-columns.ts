@@ -1,5 +1,5 @@
 import { textWidth } from '../../basics/cells.ts'
-import { NARROW } from '../../basics/fast-segmenter.ts'
+import { NARROW } from '../../basics/visible-text.ts'
 import { removeFillers } from '../../text/ambiguous-width.ts'
 
 /**
