@@ -49,9 +49,9 @@ export default defineConfig([
     },
     // Ink's index only exports other files. Those that swarmtop does not use are left out.
     treeshake: { moduleSideEffects: [{ test: /\/node_modules\/ink\/build\/index\.js$/, sideEffects: false }] },
-    transform: {
-      define: { 'process.env.NODE_ENV': '"production"' },
-    },
+    // blessed-contrib needs only `max` of lodash, and Node has the streams of which docker-modem brings a copy.
+    resolve: { alias: { lodash$: 'lodash/math.js', 'readable-stream': 'stream' } },
+    transform: { define: { 'process.env.NODE_ENV': '"production"' } },
     plugins: [
       unpatchedCopies,
       trimDockerode,

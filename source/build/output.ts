@@ -18,6 +18,7 @@ export const OUTPUT: OutputOptions = {
   dir: 'dist',
   format: 'cjs',
   dynamicImportInCjs: false,
+  comments: { annotation: false, jsdoc: false },
   minify: { compress: { keepNames }, mangle: { keepNames }, codegen: { removeWhitespace: true } },
   chunkFileNames: '[name]-[hash].js',
   // Node 12 can't `require` a name with this prefix.
