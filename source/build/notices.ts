@@ -115,7 +115,6 @@ const EMBEDDED_CODE: readonly (readonly [packageName: string, part: string, lice
   ['re2js', 'RE2', 'BSD-3-Clause', '2025 The RE2 Authors. All rights reserved.'],
   ['re2js', 'RE2J', 'BSD-3-Clause', '2010 The Go Authors. All rights reserved.'],
   ['re2js', 'Unicode data', 'Unicode-3.0', '2001-2023 Unicode, Inc.'],
-  ['readable-stream', 'end-of-stream, pump', 'MIT', '2014 Mathias Buus'],
   ['yoga-layout', 'Emscripten', 'MIT', '2010-2014 Emscripten authors'],
 ]
 
