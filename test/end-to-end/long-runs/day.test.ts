@@ -135,14 +135,17 @@ function assertWhole(state: State): void {
 function noteMost(most: Map<string, number>, state: State): void {
   // The history of removed tasks holds more than one day: test/dashboard/state/task-history.test.ts fills it.
   const {
-    swarm: { taskHistory: _, ...swarm },
+    swarm: { taskHistory: _, reading, earlierDeploys, ...swarm },
     ui,
     ...parts
   } = liveStateOf(state)
-  // The saved views have a limit, which the monkey may reach only in the second half.
+  // The cluster refers to that history.
+  const read = { ...reading, cluster: { ...reading?.cluster, deletedTasks: null } }
+  // The saved views and the earlier deploys have limits, which the monkey may reach only in the second half.
   const { savedViews, ...navigation } = ui.navigation
   assert.ok(Object.keys(savedViews).length <= 100)
-  for (const [part, value] of Object.entries({ ...parts, ...swarm, ui: { ...ui, navigation } })) {
+  assert.ok(earlierDeploys.length <= 100)
+  for (const [part, value] of Object.entries({ ...parts, ...swarm, reading: read, ui: { ...ui, navigation } })) {
     most.set(part, Math.max(most.get(part) ?? 0, countValues(value)))
   }
 }
