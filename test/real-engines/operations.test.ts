@@ -20,6 +20,7 @@ import { type ProxiedRequest, startSocketProxy } from '../helpers/servers/socket
 import { readLabVersion } from './lab/engine.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
+import { MISSING_IMAGE } from './lab/registry.ts'
 
 /** Every operation once on real engines, followed to its end, and then looked at with the docker CLI. */
 let lab: Lab
@@ -114,17 +115,14 @@ test('scale, change of image, rollback', async () => {
   assert.equal(await inspect('web', '{{.UpdateStatus.State}}'), 'rollback_completed')
 })
 
-/** Its registry refuses the connection. With a host name, Engine 29.7 would keep the task Preparing. */
-const LATE_IMAGE = '127.0.0.1:9/late:1'
-
 test('an update that is paused for an image that is missing says which task failed, and goes on when it is there', async () => {
   const web = await serviceCalled('web')
-  const paused = await carryOut({ kind: 'change-image', ...web, image: LATE_IMAGE })
+  const paused = await carryOut({ kind: 'change-image', ...web, image: MISSING_IMAGE })
   assert.equal(paused.kind, 'failed')
   assert.match(paused.text, /^paused: web\.\d rejected on node\d: (No such image: \S+late:1|can't pull: .* refused)$/)
 
   for (const { name } of lab.machines.filter(({ name }) => lab.isRunning(name))) {
-    await lab.docker(name, 'tag', 'swarmtop-lab:2', LATE_IMAGE)
+    await lab.docker(name, 'tag', 'swarmtop-lab:2', MISSING_IMAGE)
   }
   // A task that looked for the image before it was there may fail after the update is over.
   await waitFor('the task that failed to run', () => running('web'), { until: count => count === 3 })

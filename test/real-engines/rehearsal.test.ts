@@ -10,6 +10,7 @@ import { sayPerformance } from './compare-plans/table.ts'
 import { engineOf, readNow, watchSwarm } from './compare-plans/watch-swarm.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
+import { MISSING_IMAGE } from './lab/registry.ts'
 
 /**
  * Compares plans with what five real engines then do, slot by slot. Each test takes the swarm as the one before has left it.
@@ -70,7 +71,7 @@ rehearsal('scale down', () => ({ operations: [scale('web', 3)] }))
 rehearsal('another image', () => ({ operations: [changeImage('web', 'swarmtop-lab:2')] }))
 rehearsal('rollback of a healthy service', () => ({ operations: [ofService('roll-back', 'web')] }))
 rehearsal('force update, start-first', () => ({ operations: [ofService('force-update', 'spread')] }))
-rehearsal('an image that fails', () => ({ operations: [changeImage('fragile', 'swarmtop-lab:nowhere')] }))
+rehearsal('an image that fails', () => ({ operations: [changeImage('fragile', MISSING_IMAGE)] }))
 rehearsal('rollback of a failing service', () => ({ operations: [ofService('roll-back', 'fragile')] }))
 rehearsal('loss of a worker', () => ({
   fault: { machine: 'node5', action: 'poweroff' },

@@ -6,6 +6,7 @@ import { planOperations } from '../../../source/planning/plan-operations.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { MachineAction } from '../../../source/swarm/api/simulation.ts'
 import type { Lab } from '../lab/lab.ts'
+import { MISSING_IMAGE } from '../lab/registry.ts'
 import { isAtRest } from './at-rest.ts'
 import { type Comparison, comparePlan } from './compare.ts'
 import { type Outcome, outcomeOf } from './outcome.ts'
@@ -36,7 +37,7 @@ export type Piece = {
 const SEEN: BehaviourDefaults = {
   images: {
     'swarmtop-lab:bad': { exit: { chance: 1, afterMs: [50, 200], code: 1 } },
-    'swarmtop-lab:nowhere': { isMissing: true, pullMs: [50, 200] },
+    [MISSING_IMAGE]: { isMissing: true, pullMs: [50, 200] },
   },
 }
 

@@ -5,6 +5,7 @@ import { isAtRest } from '../compare-plans/at-rest.ts'
 import { rehearseAndDo } from '../compare-plans/rehearse-and-do.ts'
 import { engineOf, readNow, watchSwarm } from '../compare-plans/watch-swarm.ts'
 import type { Lab } from '../lab/lab.ts'
+import { MISSING_IMAGE } from '../lab/registry.ts'
 
 const MANAGER = 'node3'
 
@@ -29,7 +30,7 @@ const STEPS: readonly Step[] = [
   ...Object.keys(SERVICES).map(name => ['force-update', name] as const),
   ['change-image', 'pairs', { image: 'swarmtop-lab:2' }],
   ['roll-back', 'pairs'],
-  ['change-image', 'quick', { image: 'swarmtop-lab:nowhere' }],
+  ['change-image', 'quick', { image: MISSING_IMAGE }],
   ['roll-back', 'quick'],
   ['scale', 'quick', { replicas: 9 }],
   ['scale', 'quick', { replicas: 3 }],

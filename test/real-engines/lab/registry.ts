@@ -25,6 +25,9 @@ export type Registry = {
 
 export const REGISTRY_ADDRESS = `${GATEWAY}:5000`
 
+/** Its registry refuses the connection. With a host name, Engine 29.7 and later would keep the task Preparing. */
+export const MISSING_IMAGE = '127.0.0.1:9/late:1'
+
 const USER = 'deployer'
 const PASSWORD = 'lab-s3cret-pw'
 /** The registry accepts only bcrypt, which Node lacks. `htpasswd -nB USER` makes such a hash. */
