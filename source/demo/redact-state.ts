@@ -110,7 +110,11 @@ const redactObject = memoizeLast((value: object, kind: ObjectKind): object => {
   }
 })
 
-const redactLogTail = (tail: LogTail): LogTail => ({ ...tail, lines: tail.lines.map(() => NOT_RECORDED) })
+const redactLogTail = (tail: LogTail): LogTail => ({
+  ...tail,
+  lines: tail.lines.map(() => NOT_RECORDED),
+  errorIndex: -1,
+})
 
 const redactContainerEnds = memoize(
   (ends: ContainerEnds): ContainerEnds => new Map([...ends].map(([id, end]) => [id, end && redactContainerEnd(end)])),

@@ -18,7 +18,7 @@ export function createResourceFetcher(
 ): Engine['fetchResource'] {
   const networks = new NetworkReader(client, clock)
   return (ref, signal, known) => {
-    if (ref.kind === 'log-tail') return readLogTail(tailClient, ref.taskId, signal, clock, known)
+    if (ref.kind === 'log-tail') return readLogTail(tailClient, ref, signal, clock, known)
     return ref.kind === 'networks' ? networks.read(signal) : fetchResource(client, ref, signal)
   }
 }

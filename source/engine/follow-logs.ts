@@ -1,7 +1,7 @@
 import { addAbortSignal, type Readable } from 'node:stream'
 import { type Clock, withTimeout } from '../basics/clock.ts'
 import { LIMITS } from '../basics/limits.ts'
-import type { LogSource } from '../swarm/api/references.ts'
+import type { LogSource, LogTailRef } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { createLineReader, createPartJoiner, dropCursorCodes, type LogLine } from '../swarm/logs/line.ts'
 import { createLogTail, type LogTail } from '../swarm/logs/tail.ts'
@@ -38,7 +38,7 @@ const LOG_OPTIONS = { follow: true, stdout: true, stderr: true, timestamps: true
 /** Reads the last lines of a task in one answer. */
 export async function readLogTail(
   client: EngineClient,
-  taskId: string,
+  { taskId, endedAt }: LogTailRef,
   signal: AbortSignal,
   clock: Clock,
   known?: KnownValues,
@@ -51,10 +51,10 @@ export async function readLogTail(
   if (frames === null) return failedResult({ kind: 'bad-answer', path, detail: 'not a log stream' })
   const errors: string[] = []
   const readFrame = createFrameReader(text => errors.push(text))
-  const texts = [...frames, ...parser.flush()].flatMap(frame => readFrame(frame)?.text ?? [])
-  if (answer.value.isCut && texts.length + errors.length === 0)
+  const lines = [...frames, ...parser.flush()].flatMap(frame => readFrame(frame) ?? [])
+  if (answer.value.isCut && lines.length + errors.length === 0)
     return failedResult({ kind: 'over-limit', path, limit: 'time', amount: LIMITS.callsMs.logTail })
-  return okResult(createLogTail(texts, errors[0] ?? '', known))
+  return okResult(createLogTail(lines, errors[0] ?? '', known, endedAt))
 }
 
 /** Swarm sometimes never ends its answer, so the body is cut when it falls silent, or at the time limit. */

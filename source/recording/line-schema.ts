@@ -210,6 +210,7 @@ const startupState = oneOf<StartupState>({
   starting: true,
 })
 const placed = { nodeId: text, since: timeSchema }
+const isMinimum = z.literal(true).exactOptional()
 const isLastRun = z.literal(true).exactOptional()
 const slotState: z.ZodType<SlotState> = z.object({
   slot: text,
@@ -220,7 +221,7 @@ const slotState: z.ZodType<SlotState> = z.object({
     stopping: placed,
     unreported: placed,
     'on-down-node': placed,
-    failing: { ...placed, error: text, exitCode: count.nullable(), isProbablyUnhealthy, times: count },
+    failing: { ...placed, error: text, exitCode: count.nullable(), isProbablyUnhealthy, times: count, isMinimum },
     ended: { ...placed, error: text, exitCode: count.nullable(), isProbablyUnhealthy, isLastRun, state: taskState },
     'no-task': {},
     'new-task': { state: taskState, error: text },

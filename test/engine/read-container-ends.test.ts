@@ -29,3 +29,14 @@ test('the output of a check has no value of a variable', () => {
   const { failedCheck } = readContainerEnd({ State: { Health }, Config: { Env: ['DSN=a-long-plain-value'] } })
   assert.deepEqual(failedCheck.lines, ['no answer from •••'])
 })
+
+test('the output of a check keeps a host, and has no part of a password, also from the check itself', () => {
+  const Health = {
+    FailingStreak: 3,
+    Log: [failed('postgres.internal.example rejects zq04horse9... and zq05horse9...')],
+  }
+  const Env = ['DB_HOST=postgres.internal.example', 'DB_PASSWORD=zq04horse9longer']
+  const Healthcheck = { Test: ['CMD-SHELL', 'redis-cli -a zq05horse9longer ping'] }
+  const { failedCheck } = readContainerEnd({ State: { Health }, Config: { Env, Healthcheck } })
+  assert.deepEqual(failedCheck.lines, ['postgres.internal.example rejects •••... and •••...'])
+})

@@ -10,12 +10,12 @@ import { endlessReply, type Reply, startFakeEngine } from '../helpers/servers/fa
 const PATH = '/tasks/t1/logs'
 const PREFIX = { time: '2026-11-21T12:00:00.000000001Z', origin: { serviceId: 's1', taskId: 't1', nodeId: 'n1' } }
 
-async function startEngine(context: TestContext, reply: Reply) {
+async function startEngine(context: TestContext, reply: Reply, endedAt = null) {
   const fake = await startFakeEngine(context, { [PATH]: reply })
   const clock = new HeldClock()
   const engine = openEngine(fake.endpoint, { clock })
   atEnd(context, engine.close)
-  return { fake, clock, read: () => engine.fetchResource({ kind: 'log-tail', taskId: 't1' }, context.signal) }
+  return { fake, clock, read: () => engine.fetchResource({ kind: 'log-tail', taskId: 't1', endedAt }, context.signal) }
 }
 
 const sending =
@@ -29,19 +29,30 @@ test('The end of a log has both streams, and a last line without a line break', 
     logFrame({ ...PREFIX, text: 'panic', stream: 2, ending: '' }),
   ]
   const { fake, read } = await startEngine(context, sending(Buffer.concat(frames)))
-  assert.deepEqual(await read(), { ok: true, value: { lines: ['starts', 'panic'], missingLogs: '' } })
+  assert.deepEqual(await read(), { ok: true, value: { lines: ['starts', 'panic'], errorIndex: -1, missingLogs: '' } })
   const query = new URLSearchParams(fake.requests.at(-1)?.split('?')[1])
   assert.deepEqual([query.get('follow'), query.get('tail')], ['false', '100'])
 })
 
+test('The times of the engine and the end of the task decide which line is the error', async context => {
+  const at = (second, text) => logFrame({ ...PREFIX, time: `2026-11-21T12:00:${second}.000000001Z`, text })
+  const body = Buffer.concat([at('00', 'ERROR refused'), at('40', 'ERROR step 3'), at('41', 'bye')])
+  const findError = async end =>
+    (await (await startEngine(context, sending(body), Date.parse(end))).read()).value.errorIndex
+  assert.deepEqual([await findError('2026-11-21T12:00:42Z'), await findError('2026-11-21T12:05:00Z')], [1, -1])
+})
+
 test('The log of a task with a terminal has no frames', async context => {
   const { read } = await startEngine(context, sending(logPayload({ ...PREFIX, text: 'panic', ending: '\r\n' })))
-  assert.deepEqual(await read(), { ok: true, value: { lines: ['panic'], missingLogs: '' } })
+  assert.deepEqual(await read(), { ok: true, value: { lines: ['panic'], errorIndex: -1, missingLogs: '' } })
 })
 
 test('A message of the engine is not a line', async context => {
   const { read } = await startEngine(context, sending(logFrame({ text: 'node n1 is not available', stream: 3 })))
-  assert.deepEqual(await read(), { ok: true, value: { lines: [], missingLogs: 'node n1 is not available' } })
+  assert.deepEqual(await read(), {
+    ok: true,
+    value: { lines: [], errorIndex: -1, missingLogs: 'node n1 is not available' },
+  })
 })
 
 test('The logs of further tasks need no new connection', async context => {
@@ -90,6 +101,9 @@ async function readUntilSilent(context: TestContext, body: Buffer) {
 
 test('An answer that never ends gives the lines that have arrived', async context => {
   const frame = logFrame({ ...PREFIX, text: 'panic' })
-  assert.deepEqual(await readUntilSilent(context, frame), { ok: true, value: { lines: ['panic'], missingLogs: '' } })
+  assert.deepEqual(await readUntilSilent(context, frame), {
+    ok: true,
+    value: { lines: ['panic'], errorIndex: -1, missingLogs: '' },
+  })
   assert.equal((await readUntilSilent(context, frame.subarray(0, 12))).problem.limit, 'time')
 })

@@ -13,6 +13,7 @@ function testsIn(...paths: readonly string[]): readonly string[] {
 
 test('a path in source/ stands for its tests', () => {
   assert.deepEqual(testsIn(resolve('source/text/row.ts'), './source/swarm/logs/'), [
+    'test/swarm/logs/find-error-line.test.ts',
     'test/swarm/logs/line.test.ts',
     'test/swarm/logs/merge-lines.test.ts',
     'test/text/row.test.ts',

@@ -13,6 +13,7 @@ import type { EventRow } from '../screens/events/earlier-events.ts'
 import { entryRow, formatEventTime } from '../screens/events/entry-row.ts'
 import { listEventRows } from '../screens/events/event-rows.ts'
 import { formatEvent, measureEventsWidth } from '../screens/events/events.tsx'
+import { markShortCount } from '../screens/events/short-counts.ts'
 import { LINE_LOOKS } from '../screens/maintenance/maintenance-line.ts'
 import { maintenanceReminder } from '../screens/maintenance/maintenance-text.ts'
 import { progressRow } from '../screens/operations/progress-row.ts'
@@ -53,7 +54,7 @@ export function EventStrip(): ReactNode {
 function eventsRow(state: State, width: number): Row {
   const { measure, takeFitting } = typesetterOf(state)
   const entries = stripEntries(state).map(entry =>
-    entryRow(state, shortenErrors(state, entry), `${formatEventTime(entry, state)} `, width),
+    entryRow(state, shortenErrors(state, markShortCount(state, entry)), `${formatEventTime(entry, state)} `, width),
   )
   const results = findNewResult(state) === null ? 0 : 1
   const before = [...reminderRows(state), ...entries.slice(0, results)]
@@ -75,7 +76,14 @@ function orEarlierEvent(rows: readonly Row[], state: State): readonly Row[] {
   if (rows.length > 0 || state.swarm.reading === null || findEventList(state) !== null) return rows
   const [newest] = listEventRows(state)
   if (newest === undefined || displayNow(state) - newest.at >= HOUR_MS) return [[span(NO_EVENTS, QUIET)]]
-  return [[span(`${formatEventTime(newest, state)} ${formatEvent(shortenEarlierError(state, newest), state)}`, QUIET)]]
+  return [
+    [
+      span(
+        `${formatEventTime(newest, state)} ${formatEvent(shortenEarlierError(state, markShortCount(state, newest)), state)}`,
+        QUIET,
+      ),
+    ],
+  ]
 }
 
 function reminderRows(state: State): readonly Row[] {

@@ -133,14 +133,19 @@ type BarParts = { readonly keys: readonly BarKey[]; readonly fixed: readonly Key
 /**
  * Adds the node to its first pinned key, as in `d drain w1`, because the focus is usually in another list. The name takes
  * its room from the key of the filter, and is then cut, so that `back` and the first urgent key stay. While the
- * cursor is in the nodes, the service is named too if it fits.
+ * cursor is in the nodes, the service is named too if it fits. Without a node, the filter gives way to the urgent keys.
  */
 function fitNames(state: State, keys: readonly BarKey[], back: readonly KeyHint[], width: number): BarParts {
   const { measure } = typesetterOf(state)
   const fixedKeys = listFixedKeys(state)
   const first = keys.find(({ isPinned, subject }) => isPinned && subject === 'node')
   const name = first === undefined ? '' : nameNodes(state)
-  if (first === undefined || name === '') return { keys, fixed: [...back, ...fixedKeys] }
+  if (first === undefined || name === '') {
+    const urgent = keys.filter(({ isUrgent }) => isUrgent).map(drawKey)
+    const choices = [fixedKeys, fixedKeys.slice(1)].map(fixed => [...back, ...fixed])
+    const fixed = choices.find(right => measure(joinRows([...urgent, keyHintsRow(right)], GAP)) <= width)
+    return { keys, fixed: fixed ?? [...back, ...fixedKeys] }
+  }
   const [key, label] = first.hint
   const arrange = (nameWidth: number, droppedCount: number): BarParts => ({
     keys: keys.with(keys.indexOf(first), {

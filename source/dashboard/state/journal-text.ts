@@ -13,6 +13,7 @@ import type { MachineAction } from '../../swarm/api/simulation.ts'
 import { ALL_MACHINES } from '../../swarm/api/simulation.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { formatImageDifference } from '../../swarm/cluster/docker-format.ts'
+import { formatMinimum } from '../../swarm/cluster/slots/failure-series.ts'
 import { formatLoss, PROBABLY_UNHEALTHY, shortenPullError } from '../../swarm/cluster/slots/task-end.ts'
 import { explainUpdateChange } from '../../swarm/cluster/updates/update-progress.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
@@ -79,14 +80,14 @@ function formatNoAnswer({ host, node, problem, isSimulated }: RecordedEntry & { 
 }
 
 /** `api (3 slots) failed on w1, w2: task: non-zero exit (1) (12 times)` */
-function describeRepeated(happening: SwarmEvent, { times, tasks, nodes }: RepeatedFailure): EntryText {
+function describeRepeated(happening: SwarmEvent, { times, isMinimum, tasks, nodes }: RepeatedFailure): EntryText {
   const [task = ''] = tasks
   if (happening.kind === 'task-ended' && happening.lostWith !== undefined)
     return danger(formatLoss(happening, happening.node, [...tasks]))
   const subject = tasks.size > 1 ? `${serviceOfTaskName(task)} (${formatCount(tasks.size, 'slot')})` : task
   const where = formatOnNodes([...nodes].toSorted(compareNaturally))
   const { weight, text } = describeHappening('task' in happening ? { ...happening, task: subject } : happening, where)
-  return { weight, text: times > tasks.size ? `${text} (${times} times)` : text }
+  return { weight, text: times > tasks.size ? `${text} (${formatMinimum(times, isMinimum)} times)` : text }
 }
 
 function describeOperation(entry: RecordedEntry & { kind: 'operation' }): EntryText {

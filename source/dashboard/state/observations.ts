@@ -129,6 +129,8 @@ export type JournalEntry = RecordedEntry & { readonly number: number; readonly r
 /** Equal failures that share an entry. The entry itself describes the latest one. `tasks`: names such as `api.3`. */
 export type RepeatedFailure = {
   readonly times: number
+  /** The failures began before the first one that is counted. */
+  readonly isMinimum?: boolean
   /** The time of the oldest failure, by the swarm's clock. */
   readonly firstAt: number
   readonly tasks: ReadonlySet<string>

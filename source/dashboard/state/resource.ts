@@ -16,7 +16,8 @@ export type LogTailResource = Resource & { readonly ref: LogTailRef }
 export const isLogTail = (resource: Resource): resource is LogTailResource => resource.ref.kind === 'log-tail'
 
 /** Has no lines before the answer. */
-export const tailOf = ({ value }: Resource): LogTail => (value as LogTail | null) ?? { lines: [], missingLogs: '' }
+export const tailOf = ({ value }: Resource): LogTail =>
+  (value as LogTail | null) ?? { lines: [], errorIndex: -1, missingLogs: '' }
 
 /** The swarm has no ID, so it is the same resource as an object and as a list. */
 type ObjectRef = Ref<Exclude<ObjectKind, 'swarm'>>

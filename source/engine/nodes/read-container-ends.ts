@@ -1,6 +1,7 @@
-import { createLogTail } from '../../swarm/logs/tail.ts'
+import { maskLogLines } from '../../swarm/logs/tail.ts'
 import type { ContainerEnd, ContainerEnds } from '../../swarm/snapshot/container-end.ts'
 import { asList, asObject, asText, asTexts } from '../../swarm/snapshot/read-field.ts'
+import { listSpecValues } from '../../swarm/snapshot/spec-values.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { type EngineResult, okResult } from '../engine.ts'
 import type { EngineClient } from '../http/client.ts'
@@ -34,8 +35,10 @@ type InspectedContainer = {
     readonly Health?: InspectedHealth | undefined
   }
   readonly Config?: {
+    readonly Image?: string
     readonly Env?: string[]
-    readonly Healthcheck?: { readonly Retries?: number | undefined } | undefined
+    readonly Cmd?: string[]
+    readonly Healthcheck?: { readonly Test?: string[] | undefined; readonly Retries?: number | undefined } | undefined
   }
 }
 
@@ -52,16 +55,19 @@ type InspectedHealth = {
 export function readContainerEnd({ State, Config }: InspectedContainer): ContainerEnd {
   const { OOMKilled, Health } = asObject(State)
   const { FailingStreak = 0, Log } = asObject(Health)
-  const retries = asObject(asObject(Config).Healthcheck).Retries || DEFAULT_RETRIES
+  const { Image, Env, Cmd, Healthcheck } = asObject(Config)
+  const retries = asObject(Healthcheck).Retries || DEFAULT_RETRIES
   const failed = FailingStreak < retries ? [] : asList(Log).slice(-FailingStreak).map(asObject)
   const last = failed.findLast(({ Output }) => asText(Output).trim() !== '') ?? failed[0]
-  const known = { variables: asTexts(asObject(Config).Env), secrets: [] }
+  const check = { Test: asTexts(asObject(Healthcheck).Test) }
+  const ContainerSpec = { Image: asText(Image), Env: asTexts(Env), Args: asTexts(Cmd), Healthcheck: check }
+  const known = listSpecValues([{ TaskTemplate: { ContainerSpec } }])
   return {
     isOutOfMemory: OOMKilled === true,
     failedCheck:
       last === undefined
         ? null
-        : { exitCode: Number(last.ExitCode), lines: createLogTail(splitOutput(last.Output), '', known).lines },
+        : { exitCode: Number(last.ExitCode), lines: maskLogLines(splitOutput(last.Output), known) },
   }
 }
 

@@ -25,4 +25,6 @@ export type LogTailRef = {
   readonly serviceId: string
   /** Equal for tasks of one service and version that have ended alike. `null` while the task runs, and its log can still grow. */
   readonly end: string | null
+  /** By the clock of the task's node, like the times of its log. `null` while the task runs. */
+  readonly endedAt: number | null
 }

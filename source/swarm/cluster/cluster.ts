@@ -154,6 +154,8 @@ export type DownReason =
       readonly nodeId: string
       readonly isProbablyUnhealthy?: true
       readonly times: number
+      /** Swarm may have deleted earlier failures. */
+      readonly isMinimum?: true
       readonly since: number
     }
   /** The task ended, and the restart policy of the service does not replace it. */

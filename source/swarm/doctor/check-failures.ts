@@ -3,6 +3,8 @@ import { type IsBefore, memoizeByTime, memoizeLast } from '../../basics/memoize.
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService } from '../cluster/cluster.ts'
 import { type FailingSlot, findCrashLoops, findRecoveredSlots } from '../cluster/slots/crash-loops.ts'
+import { mayLackFailures } from '../cluster/slots/failure-series.ts'
+import { formatFrequency } from '../cluster/slots/failures.ts'
 import { findCurrentTask } from '../cluster/slots/slot-task.ts'
 import { JUST_FAILED_MS } from '../cluster/slots/stability.ts'
 import { describeTaskEnd, formatFailureReason, shortenPullError, type TaskEnd } from '../cluster/slots/task-end.ts'
@@ -56,6 +58,7 @@ function reportCrashLoop(entry: ClusterService, looping: readonly FailingSlot[])
     severity: rateShortage(entry),
     service: service.name,
     times: all.length,
+    isMinimum: looping.some(failing => mayBeShort(entry, failing)),
     withinMs: latest.stateAt - (all.at(-1) ?? latest).stateAt,
     end: describeTaskEnd(latest, service),
     cause: '',
@@ -80,6 +83,7 @@ function reportRecovery(
     ...(isBefore(latest.stateAt + JUST_FAILED_MS) && { phase: 'just-ended' as const }),
     service: service.name,
     times: all.length,
+    isMinimum: recovered.some(failing => mayBeShort(entry, failing)),
     withinMs: latest.stateAt - (all.at(-1) ?? latest).stateAt,
     end: describeTaskEnd(latest, service),
     since: recovered.reduce((last, { slot }) => Math.max(last, findCurrentTask(slot)?.stateAt ?? 0), 0),
@@ -90,20 +94,31 @@ const listFailures = (slots: readonly FailingSlot[]): readonly Task[] =>
   slots.flatMap(({ failures }) => failures).toSorted((one, other) => other.stateAt - one.stateAt)
 
 const listSubjects = (entry: ClusterService, slots: readonly FailingSlot[]): readonly Subject[] =>
-  slots.map(({ slot, failures }) => slotSubject(entry, slot, { count: failures.length }))
+  slots.map(failing =>
+    slotSubject(entry, failing.slot, {
+      count: failing.failures.length,
+      ...(mayBeShort(entry, failing) && { isMinimum: true }),
+    }),
+  )
+
+const mayBeShort = ({ service }: ClusterService, { slot, failures }: FailingSlot): boolean =>
+  mayLackFailures(failures, slot.tasks, service)
+
+export const formatFailureNumber = (count: number, isMinimum = false): string =>
+  isMinimum && count > 1 ? `${count}+ failures` : formatCount(count, 'failure')
 
 export const FAILURE_EXPLANATIONS = {
-  'crash-loop': ({ service, times, withinMs, end, cause, task, spec, subjects }) => ({
+  'crash-loop': ({ service, times, isMinimum, withinMs, end, cause, task, spec, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'keeps', `of ${service} keep`)} failing: ${shortenPullError(formatFailureReason(end))}`,
     why: [
-      `${formatCount(times, 'failure')} in ${formatShortDuration(withinMs)}`,
+      `${formatFailureNumber(times, isMinimum)} in ${formatShortDuration(withinMs)}`,
       ...(isJob(spec) ? [cause, JOB_KEEPS_TASKS] : [cause || explainLoop(end, task)]),
     ]
       .filter(Boolean)
       .join('. '),
   }),
-  recovered: ({ service, times, withinMs, end, since, subjects }, now) => ({
-    text: `${formatSubjects(subjects, 'slot', 'failed', `of ${service} failed`)} ${times === 1 ? 'once' : `${times} times in ${formatShortDuration(withinMs)}`}, running for ${formatShortDuration(now - since)}`,
+  recovered: ({ service, times, isMinimum, withinMs, end, since, subjects }, now) => ({
+    text: `${formatSubjects(subjects, 'slot', 'failed', `of ${service} failed`)} ${formatFrequency(times, isMinimum, withinMs)}, running for ${formatShortDuration(now - since)}`,
     why: `The last failure: ${formatFailureReason(end)}`,
   }),
   'short-history': ({ limit }) => ({

@@ -1,7 +1,7 @@
 import { formatCount } from '../../basics/text.ts'
 import { AGENT_EXPLANATIONS } from './check-agents.ts'
 import { EXTRA_TASK_EXPLANATIONS } from './check-extra-tasks.ts'
-import { FAILURE_EXPLANATIONS } from './check-failures.ts'
+import { FAILURE_EXPLANATIONS, formatFailureNumber } from './check-failures.ts'
 import { HEALTH_EXPLANATIONS } from './check-health.ts'
 import { MANAGER_EXPLANATIONS } from './check-managers.ts'
 import { NETWORK_EXPLANATIONS } from './check-networks.ts'
@@ -63,7 +63,7 @@ export function explainSubject({ kind }: Finding, subject: Subject, now: number)
       return `all on ${detail}`
     case 'crash-loop':
     case 'recovered':
-      return formatCount(count, 'failure')
+      return formatFailureNumber(count, subject.isMinimum)
     case 'dead-counted':
       return `${formatCount(count, 'task')} of a dead node in ${detail}`
     case 'removed-counted':

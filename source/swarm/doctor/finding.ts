@@ -92,6 +92,8 @@ type FindingData =
       readonly kind: 'crash-loop'
       readonly service: string
       readonly times: number
+      /** Swarm may have deleted earlier failures. */
+      readonly isMinimum: boolean
       readonly withinMs: number
       readonly end: TaskEnd
       /** The cause of the last error; `''` if it is unknown. */
@@ -105,6 +107,8 @@ type FindingData =
       readonly kind: 'recovered'
       readonly service: string
       readonly times: number
+      /** Swarm may have deleted earlier failures. */
+      readonly isMinimum: boolean
       readonly withinMs: number
       readonly end: TaskEnd
       readonly since: number

@@ -12,6 +12,8 @@ export type Subject = SubjectRef & {
   /** Distinguishes this subject from the others: a version, a digest, names of services, or a node's maintainer. */
   readonly detail?: string
   readonly count?: number
+  /** The count may be too low. */
+  readonly isMinimum?: true
   /** The state began at this time or earlier. Milliseconds since 1970 by the swarm's clock. */
   readonly since?: number
 }
@@ -25,7 +27,7 @@ type SubjectRef =
 export const SWARM_SUBJECT: Subject = { kind: 'swarm', name: 'swarm' }
 export const MANAGERS_SUBJECT: Subject = { kind: 'managers', name: 'managers' }
 
-export type SubjectDetails = Pick<Subject, 'detail' | 'count' | 'since'>
+export type SubjectDetails = Pick<Subject, 'detail' | 'count' | 'isMinimum' | 'since'>
 
 export const nodeSubject = (
   { node, name }: Pick<ClusterNode, 'node' | 'name'>,

@@ -1,48 +1,56 @@
 import { LIMITS } from '../../basics/limits.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { createOutputMasker } from '../masking/mask-output.ts'
 import { type KnownValues, NO_KNOWN_VALUES } from '../masking/mask-variables.ts'
+import { findErrorLine, isErrorLine } from './find-error-line.ts'
+import type { LogLine } from './line.ts'
 
 /** The end of the log of a task. Its texts are untrusted, and are never recorded. */
 export type LogTail = {
   /** Oldest first, without blank lines, colours, passwords and values of variables. */
   readonly lines: readonly string[]
+  /** The index of the line that Problems quotes and the why page prints in bold; -1 if there is none. */
+  readonly errorIndex: number
   /** The engine's message about a log that it could not read; `''` if there is none. */
   readonly missingLogs: string
 }
 
-/** The lines are masked together, because a password that one line reveals may stand alone in another. */
+type TimedText = Pick<LogLine, 'time' | 'text'>
+
+/** `endedAt`: the end of the task, by the clock of its node; `null` while it runs. */
 export function createLogTail(
-  texts: readonly string[],
+  log: readonly TimedText[],
   missingLogs: string,
   known: KnownValues = NO_KNOWN_VALUES,
+  endedAt: number | null = null,
 ): LogTail {
+  const written = log.filter(({ text }) => text.trim() !== '')
+  const lines = maskLogLines(
+    written.map(({ text }) => text),
+    known,
+  )
+  const lastAt = Date.parse(written.at(-1)?.time ?? '')
+  // A program that was silent before its end has not said why it ended.
+  if (endedAt !== null && endedAt - lastAt > LAST_WORDS_MS)
+    return { lines, errorIndex: isErrorLine(lines.at(-1) ?? '') ? lines.length - 1 : -1, missingLogs }
+  // Counts from the end, because masking can join or empty lines.
+  const oldCount = written.findLastIndex(({ time }) => lastAt - Date.parse(time) > LAST_WORDS_MS) + 1
+  const start = Math.max(0, lines.length - (written.length - oldCount))
+  const index = findErrorLine(lines.slice(start))
+  return { lines, errorIndex: index < 0 ? -1 : start + index, missingLogs }
+}
+
+/** Older lines don't explain the end of a program. */
+const LAST_WORDS_MS = 30 * SECOND_MS
+
+/** The lines are masked together, because a password that one line reveals may stand alone in another. */
+export function maskLogLines(texts: readonly string[], known: KnownValues): readonly string[] {
   const { lines: maxLines, lineLength } = LIMITS.logTail
   // The margin keeps a password whole that begins before the cut.
   const output = texts.slice(-maxLines).map(text => text.slice(0, 2 * lineLength))
-  const lines = createOutputMasker(
-    [],
-    known,
-  )(output.join('\n'))
+  const mask = createOutputMasker([], known, 'log')
+  return mask(output.join('\n'))
     .split('\n')
     .map(line => line.replaceAll('\t', '  ').slice(0, lineLength).trimEnd())
-  return { lines: lines.filter(line => line !== ''), missingLogs }
+    .filter(line => line !== '')
 }
-
-/** The index of the last line that reports an error; -1 if there is none. */
-export const findLastErrorLine = (lines: readonly string[]): number =>
-  lines.findLastIndex(line => ERROR_WORD.test(line) && !STACK_FRAME.test(line))
-
-const ERROR_WORD = /(?<!\b(?:0|no) )error|exception|fatal|emerg|panic/i
-/** Names of functions and files contain these words too. In order: JavaScript and Java, Python, the two lines of Go. */
-const STACK_FRAME = /^\s+at |^\s+File "|^\s+\S+:\d+(?: \+0x\w+)?$|^[\w./*()-]+\([^()]*\)$/
-
-/** For a place with little room: leaves out the time at the start, and all but the message of a structured line. */
-export function shortenLogLine(line: string): string {
-  const messages = STRUCTURED.test(line) ? Array.from(line.matchAll(MESSAGE_FIELD), ([, text]) => text) : []
-  return messages.join(': ') || line.trim().replace(TIMESTAMP, '')
-}
-
-/** JSON or logfmt. */
-const STRUCTURED = /^(?:\{"|(?:time|ts|t|level)=)/
-const MESSAGE_FIELD = /\b(?:msg|message|err|error)(?:": ?|=)"((?:[^"\\]|\\.)+)"/g
-const TIMESTAMP = /^\[?\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+(?:Z| ?[+-]\d\d:?\d\d| UTC)?\]?\s+/

@@ -1,29 +1,34 @@
 import { stripVTControlCharacters } from 'node:util'
+import { lazy } from '../../basics/memoize.ts'
 import { findCommandPasswords, findPasswords, isDistinctive, maskCommandPasswords } from './find-passwords.ts'
 import { findHiddenValues } from './format-masked-command.ts'
 import { PRIVATE_KEY } from './mask-patterns.ts'
 import { maskQuotedValues } from './mask-quoted-values.ts'
-import { createValueMasker, type KnownValues } from './mask-variables.ts'
+import { createValueMasker, type KnownValues, type MaskedOutput } from './mask-variables.ts'
 import { MASK } from './masking.ts'
 
 /**
  * Returns a function that masks the output of a command: known values, all that `formatMaskedCommand` hides, and all
  * that looks like a password. A password that one line reveals as such is masked in the other lines too.
  */
-export function createOutputMasker(words: readonly string[], known: KnownValues): (output: string) => string {
+export function createOutputMasker(
+  words: readonly string[],
+  known: KnownValues,
+  kind: MaskedOutput = 'command',
+): (output: string) => string {
   const hidden = findHiddenValues(words)
   const variables = [...known.variables, ...hidden.variables]
   const createMasker = (revealed: readonly string[]) =>
-    createValueMasker({ ...known, variables, secrets: [...known.secrets, ...hidden.secrets, ...revealed] })
+    createValueMasker({ ...known, variables, secrets: [...known.secrets, ...hidden.secrets, ...revealed] }, kind)
   // A large swarm has thousands of values, and a plan masks many short texts that reveal no further one.
-  const maskKnown = createMasker([])
+  const getKnownMasker = lazy(() => createMasker([]))
   return raw => {
     // Colours would separate a password from its name.
     const output = maskQuotedValues(stripVTControlCharacters(raw)).replace(PRIVATE_KEY, MASK)
     const listed = maskListedPasswords(output)
     const found = [...listed.passwords, ...[...new Set(output.split('\n'))].flatMap(findPasswords)]
     const revealed = found.filter(isRevealedPassword)
-    const mask = revealed.length === 0 ? maskKnown : createMasker(revealed)
+    const mask = revealed.length === 0 ? getKnownMasker() : createMasker(revealed)
     const lines = mask(listed.masked).split('\n')
     // Progress repeats the same lines thousands of times.
     const masked = new Map([...new Set(lines)].map(line => [line, maskCommandPasswords(line)]))

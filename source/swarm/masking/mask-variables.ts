@@ -1,6 +1,7 @@
 import { DOCKER_WORDS } from './docker-output.ts'
-import { isSecretName, MASK } from './masking.ts'
-import type { TextRange } from './quoted-text.ts'
+import { findPrivateParts, findSecretParts, listSecrets, listShownNames, type Variable } from './log-values.ts'
+import { isSecretName, MASK, SHORTEST_SECRET } from './masking.ts'
+import { findAll, type TextRange } from './quoted-text.ts'
 
 export type KnownValues = {
   /** `NAME=value`, as in the spec of a service. */
@@ -13,49 +14,92 @@ export type KnownValues = {
 
 export const NO_KNOWN_VALUES: KnownValues = { variables: [], secrets: [] }
 
+/** A `log` is only for the live screen. It keeps hosts and ports, and loses parts of secrets too. */
+export type MaskedOutput = 'command' | 'log'
+
 /**
  * Returns a function that masks the values of variables and secrets in the output of a program. A value is found after
  * its name. Without its name it is found only if it is long or its name suggests a secret: `prod` or `1` also appear in
  * other places.
  */
-export function createValueMasker({ variables, secrets, names }: KnownValues): (text: string) => string {
+export function createValueMasker(
+  { variables, secrets, names }: KnownValues,
+  kind: MaskedOutput = 'command',
+): (text: string) => string {
   const pairs = [...new Set(variables)].map(splitVariable)
   const valuesByName = Map.groupBy(pairs, ([name]) => name)
-  const bareValues = longestFirst([
-    ...secrets.flatMap(secret => secret.split('\n').flatMap(line => spell(line.trim()))),
+  const bareValues = [
+    ...secrets
+      .flatMap(secret => secret.split('\n').map(line => line.trim()))
+      .flatMap(value => spellVariable('', value)),
     // A key or a certificate is printed line by line.
-    ...pairs.flatMap(([, value]) => listLongLines(value).flatMap(spell)),
+    ...pairs.flatMap(([, value]) => listLongLines(value)).flatMap(line => spellVariable('', line)),
     ...pairs.flatMap(([name, value]) =>
       value.length >= LONG_VALUE || name === '' || (isSecretName(name) && !SWITCH_VALUE.test(value))
-        ? spell(value)
+        ? spellVariable(name, value)
         : [],
     ),
-  ]).filter(value => value.length >= SHORTEST_SECRET && !names?.has(value))
+  ].filter(([, value]) => value.length >= SHORTEST_SECRET && !names?.has(value))
+  const ownersByValue = Map.groupBy(bareValues, ([, value]) => value)
   // All values are found before any is masked, because a mask in one value would hide the rest of it from the search.
-  return text => maskRanges(text, [...findAfterNames(text), ...findBareValues(text)])
+  return text => maskRanges(text, [...findAfterNames(text), ...findBareValues(text), ...findParts(text)])
 
   function findBareValues(text: string): readonly TextRange[] {
-    const ranges = bareValues.flatMap(value => findAll(text, value))
-    if (ranges.length === 0) return []
-    const publicEnds = mapPublicWords(text, names)
-    return ranges.filter(({ start, end }) => end > (publicEnds[start] ?? 0))
+    const ranges = [...ownersByValue].flatMap(([value, owners]) => {
+      const found = findAll(text, value)
+      const parts = found.length === 0 ? [] : owners.flatMap(([name]) => listMaskedParts(name, value))
+      return found.flatMap(({ start }) => moveRanges(parts, start))
+    })
+    return dropPublicWords(text, ranges, names)
+  }
+
+  function findParts(text: string): readonly TextRange[] {
+    if (kind !== 'log') return []
+    const ranges = findSecretParts(text, [...secrets, ...listSecrets(pairs)].flatMap(spell))
+    return dropPublicWords(text, ranges, new Set([...(names ?? []), ...listShownNames(pairs)]))
+  }
+
+  function listMaskedParts(name: string, value: string): readonly TextRange[] {
+    return kind === 'log' && name !== '' ? findPrivateParts(name, value) : [{ start: 0, end: value.length }]
+  }
+
+  /** Any other text than a known value stays masked: it may be cut, so that a part of a password looks like a port. */
+  function narrowAssignment(text: string, name: string, range: TextRange): readonly TextRange[] {
+    const value = text.slice(range.start, range.end).replace(PUNCTUATION, '')
+    if (kind !== 'log' || !valuesByName.get(name)?.some(([, known]) => known === value)) return [range]
+    return moveRanges(listMaskedParts(name, value), text.indexOf(value, range.start))
   }
 
   function findAfterNames(text: string): readonly TextRange[] {
     const ranges: TextRange[] = []
+    let end = 0
     for (const { 0: whole, 1: name = '', index } of text.matchAll(ASSIGNMENT)) {
       const known = valuesByName.get(name)
-      if (index < (ranges.at(-1)?.end ?? 0) || (known === undefined && !LOOKS_LIKE_VARIABLE.test(name))) continue
+      if (index < end || (known === undefined && !LOOKS_LIKE_VARIABLE.test(name))) continue
       const start = index + whole.length
       const value = longestFirst((known ?? []).flatMap(([, value]) => spell(value))).find(one =>
         text.startsWith(one, start),
       )
       ANY_VALUE.lastIndex = start
       const length = Math.max(value?.length ?? 0, ANY_VALUE.exec(text)?.[0].length ?? 0)
-      if (length > 0) ranges.push({ start, end: start + length })
+      end = start + length
+      if (length > 0) ranges.push(...narrowAssignment(text, name, { start, end }))
     }
     return ranges
   }
+}
+
+const moveRanges = (ranges: readonly TextRange[], offset: number): readonly TextRange[] =>
+  ranges.map(({ start, end }) => ({ start: start + offset, end: end + offset }))
+
+function dropPublicWords(
+  text: string,
+  ranges: readonly TextRange[],
+  names: KnownValues['names'],
+): readonly TextRange[] {
+  if (ranges.length === 0) return []
+  const publicEnds = mapPublicWords(text, names)
+  return ranges.filter(({ start, end }) => end > (publicEnds[start] ?? 0))
 }
 
 /** For each position in a name, a flag or a fixed phrase of the docker CLI, the position at which that ends. Otherwise 0. */
@@ -72,13 +116,6 @@ function mapPublicWords(text: string, names: KnownValues['names']): Uint32Array 
 const FLAG_NAME = /(?<=(?:^|\s)--)[a-z][a-z-]*(?=[=\s]|$)/g
 const SWITCH_VALUE = /^(?:true|false|none|null|enabled|disabled)$/i
 
-function findAll(text: string, value: string): readonly TextRange[] {
-  const ranges: TextRange[] = []
-  for (let start = text.indexOf(value); start >= 0; start = text.indexOf(value, start + value.length))
-    ranges.push({ start, end: start + value.length })
-  return ranges
-}
-
 /** Ranges that overlap share one mask. */
 function maskRanges(text: string, ranges: readonly TextRange[]): string {
   let masked = ''
@@ -91,12 +128,12 @@ function maskRanges(text: string, ranges: readonly TextRange[]): string {
 }
 
 const LONG_VALUE = 16
-const SHORTEST_SECRET = 4
 const ASSIGNMENT = /(?<![\w.-])([\w.-]+)=(?!=)/g
 const LOOKS_LIKE_VARIABLE = /^[A-Z_][A-Z\d_]*$/
+const PUNCTUATION = /^["']|["',;:.)]+$/g
 const ANY_VALUE = /'[^'\n]*'|"[^"\n]+"|[^\s"']*/y
 
-export function splitVariable(variable: string): readonly [name: string, value: string] {
+export function splitVariable(variable: string): Variable {
   const [name = ''] = variable.split('=', 1)
   return [name, variable.slice(name.length + 1)]
 }
@@ -114,6 +151,9 @@ function spell(value: string): readonly string[] {
     json.replace(/[&<>]/g, sign => `\\u00${sign.charCodeAt(0).toString(16)}`),
   ]
 }
+
+const spellVariable = (name: string, value: string): readonly Variable[] =>
+  Array.from(new Set(spell(value)), spelling => [name, spelling])
 
 const longestFirst = (values: readonly string[]): readonly string[] =>
   [...new Set(values)].toSorted((one, other) => other.length - one.length)

@@ -1,6 +1,9 @@
 /** Replaces a secret on the screen and in recordings. */
 export const MASK = '•••'
 
+/** A shorter value also appears where it is no secret. */
+export const SHORTEST_SECRET = 4
+
 /** Whether an edited text still has a mask, or the rest of one. */
 export const hasPartOfMask = (text: string): boolean => /(?:^|[=:•])•|•$/.test(text)
 

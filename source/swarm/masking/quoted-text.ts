@@ -1,6 +1,13 @@
 /** `end` is exclusive. */
 export type TextRange = { readonly start: number; readonly end: number }
 
+export function findAll(text: string, value: string): readonly TextRange[] {
+  const ranges: TextRange[] = []
+  for (let start = text.indexOf(value); start >= 0; start = text.indexOf(value, start + value.length))
+    ranges.push({ start, end: start + value.length })
+  return ranges
+}
+
 export const isQuoteAt = (text: string, at: number): boolean => /^\\*["'`]/.test(text.slice(at, at + 8))
 
 /** Returns the text inside the quotes that open at `at`, up to the end of the whole text if they are not closed. */

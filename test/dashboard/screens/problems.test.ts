@@ -106,20 +106,23 @@ for (const [name, expected] of Object.entries(MOCK_PROBLEMS)) {
 }
 
 for (const [scenario, seconds, expected] of [
-  ['quiet-day', 7, [/^mailer \d s crashed: error: smtp\.example\.com closed the connection$/]],
+  ['quiet-day', 7, [/^mailer \d s crashed, exit code 1; log: error: smtp\.example\.com closed the connection$/]],
   ['lost-leader', 15, [/^managers \d s no leader: node1 is off$/]],
   ['lost-leader', 60, [/^node1 \d+ s manager is down$/]],
   ['lost-quorum', 20, [/^node2 \d s manager is down/]],
   [
     'crash-loop',
     150,
-    [/^backup 2 min not restarted: exit code 2$/, /^importer 2 min keeps crashing: error: column "sku" of relation/],
+    [
+      /^backup 2 min not restarted, exit code 2; log: connect to .* Connection timed out$/,
+      /^importer 2 min keeps crashing, exit code 1; log: error: column "sku" of relation/,
+    ],
   ],
   [
     'stuck-update',
     90,
     [
-      /^api \d+ s rolled back from api:5\.0: fatal: no configuration value for API_REGION$/,
+      /^api \d+ s rolled back from api:5\.0, exit code 1; log: fatal: no configuration value for API_REGION$/,
       /^web 8\d s update paused; can't pull shop\/web:2.0: no such image, or no access/,
     ],
   ],

@@ -20,7 +20,20 @@ import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 /** No rule can recognise these. "Masked values" in media/docs/reference.md names both exceptions. */
 const ONLY_ON_SCREEN = ['plaincommand', 'plainargument', 'plaincheck']
+/** The quote of a log shows these, and only on the live screen. */
+const IN_THE_LOG = ['logline', 'hostname', 'secretfile']
 const EVERYWHERE = ['plainlabel', 'plainoption']
+
+/** Each has another digit: eight equal characters would mask them all, and hide a leak. */
+const LOGGED_VARIABLES = [
+  'DB_PASSWORD=planted6password-and-more',
+  'DB_URL=postgres://app:planted7urlstart/x7@db.internal:5423/db-planted8urlpath',
+  'DB_HOST=app:planted9hostpassword@tcp(db:3306)/shop',
+  'CACHE_HOST=planted5hostname.internal',
+  'KEY_FILE=/run/secrets/db-planted5secretfile',
+  'LICENSE_SUPPORT=planted4licence-of-shop',
+  'WEBHOOK_URL=https://planted0hookhost.example.net',
+]
 
 function plantSecrets(version: number) {
   const secret = (place: string) => `planted${version}${place}`
@@ -48,7 +61,7 @@ function plantSecrets(version: number) {
       secret('plainargument'),
     ],
     check: ['CMD-SHELL', `redis-cli -a ${secret('check')} ping ${secret('plaincheck')}`],
-    variables: [`MODE=${secret('variable')}`],
+    variables: [`MODE=${secret('variable')}`, ...LOGGED_VARIABLES],
     logOptions: {
       'splunk-token': secret('logoption'),
       'splunk-url': `https://me:${secret('logurl')}@logs`,
@@ -90,8 +103,9 @@ function createSpec(version: number) {
 
 /** The service has version 2, and version 1 as its previous spec. */
 function plantService(swarm) {
-  // The program prints the value of its variable, in a line that is only for the live screen.
-  const lastLines = ['2> FATAL: planted2logline rejects planted2variable']
+  // The program prints the values of its variables and parts of them, in lines that are only for the live screen.
+  const values = plantSecrets(2).variables.map(variable => variable.slice(variable.indexOf('=') + 1))
+  const lastLines = [`2> FATAL: planted5logline rejects ${values.join(' ')} as 'planted6passw...', 'planted7urlstart'`]
   swarm.simulator.world.images['vault:1'] = { ...DEFAULT_BEHAVIOUR, lastLines }
   swarm.call('POST', '/networks/create', { Name: 'back', Driver: 'overlay' })
   swarm.create(createSpec(1))
@@ -136,7 +150,7 @@ describe('a secret in each field of a service', {
     const look = async (where: string, expected: RegExp): Promise<string> => {
       const screen = dashboard.screen()
       assert.match(screen, expected, `${where}:\n${screen}`)
-      assertOnly([...EVERYWHERE, ...ONLY_ON_SCREEN, 'logline'], screen, where)
+      assertOnly([...EVERYWHERE, ...ONLY_ON_SCREEN, ...IN_THE_LOG], screen, where)
       assertOnly(EVERYWHERE, await drawFrame(redactState(dashboard.state())), `the cast of ${where}`)
       return screen
     }
@@ -168,7 +182,18 @@ describe('a secret in each field of a service', {
     }
     for (const command of ['overview', 'why shop_vault']) {
       await dashboard.enter(`:${command}`)
-      await look(command, /FATAL: planted2logline rejects •••/)
+      const screen = (await look(command, /FATAL: planted5logline rejects •••/)).replace(/[\s│┃]+/g, ' ')
+      assert.match(screen, /postgres:\/\/•••@db\.internal:5423\/••• ••• planted5hostname\.internal/)
+      assert.match(screen, /\/run\/secrets\/db-planted5secretfile ••• ••• as '•••\.\.\.', '•••'/)
+    }
+    assert.match(dashboard.screen(), /v reveal/)
+    await dashboard.press('v')
+    assert.match(dashboard.screen(), /planted5logline rejects •••.*MODE\W+planted1variable\W+planted2variable/s)
+    assertOnly(EVERYWHERE, await drawFrame(redactState(dashboard.state())), 'the cast of the revealed change')
+    await dashboard.press('home')
+    for (let row = 0; row < 8; row++) {
+      await dashboard.press('c down')
+      assertOnly(EVERYWHERE, dashboard.clipboard(), 'a copy from the revealed page')
     }
     await dashboard.enter(':services shop_vault')
     const pages = []
@@ -259,7 +284,7 @@ describe('a secret in each field of a service', {
 
     const [recording, cast] = [join(folder, 'night.jsonl'), join(folder, 'night.cast')]
     const terminal = swarmtop([...host, '--record', recording, '--cast', cast], { rows: 200 }).open(t)
-    await terminal.waitForScreen(/planted2logline rejects •••/)
+    await terminal.waitForScreen(/planted5logline rejects •••/)
     terminal.type(':inspect shop_vault\r')
     await terminal.waitForScreen(/--maxmemory/)
     terminal.type('v')

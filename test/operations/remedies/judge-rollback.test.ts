@@ -230,6 +230,7 @@ describe('a client that crashes', () => {
     test(`names a database that ${event}, and has no rollback`, t => {
       const found = crashClient(t, { breakDb })
       assert.match(found.page, /^cause: db may be the cause: it went down just before these crashes/m)
+      assert.match(found.frame, /db may be the cause/)
       assert.match(found.doctor, /^First find out why db is down/)
       assert.doesNotMatch(found.frame, /failing after the update/)
       assertNoRollback(found)

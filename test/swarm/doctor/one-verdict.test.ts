@@ -69,7 +69,7 @@ describe('a server whose tasks end with exit code 0', () => {
   test('is not blamed on a health check that had no time to fail', context => {
     const slow = { ...Healthcheck, Test: ['CMD', 'true'], Interval: 30e9 }
     const seen = watch(context, withContainer(serviceSpec('web', { image: 'done:1' }), { Healthcheck: slow })).pass(45)
-    assert.match(seen.status().text, /web.1 keeps failing: exit code 0 \d+ failures/)
+    assert.match(seen.status().text, /web.1 keeps failing: exit code 0 4\+ failures/)
     assert.doesNotMatch(seen.screen(), /health check/)
   })
 

@@ -20,6 +20,7 @@ import { type EarlierEvent, type EventRow, formatEarlierEvent } from './earlier-
 import { entryRow, formatEventTime } from './entry-row.ts'
 import { isEventsScreen, listEventRows } from './event-rows.ts'
 import { findEventObject, findEventScreen } from './event-target.ts'
+import { markShortCount } from './short-counts.ts'
 
 /** The events of the swarm and the user's operations, the newest first. */
 export const EVENTS: PanelDefinition<EventRow, 'events'> = {
@@ -38,7 +39,7 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
   isUnsettled: () => true,
   opens: (entry, { swarm: { reading } }) => (reading === null ? null : findEventScreen(entry, reading.cluster)),
   inspects: (entry, { swarm: { reading } }) => (reading === null ? null : findEventObject(entry, reading.cluster)),
-  copies: formatEvent,
+  copies: (row, state) => formatEvent(markShortCount(state, row), state),
   empty: 'No events yet',
   Component: Events,
 }
@@ -81,7 +82,8 @@ export function measureEventsWidth(state: State, height: number): number {
   return BORDER_COLUMNS + MARKER_COLUMNS + Math.max(0, ...drawn.map(typesetterOf(state).measure))
 }
 
-function drawEvent(state: State, row: EventRow, width: number): Row {
+function drawEvent(state: State, event: EventRow, width: number): Row {
+  const row = markShortCount(state, event)
   const time = `${isEventsScreen(state) ? formatDayAndTime(row, state) : formatDayOrTime(row, state)}  `
   if (row.kind !== 'earlier') return entryRow(state, row, time, width)
   const text = span(formatEarlierEvent(row, state), 'task' in row && !row.isFailure ? QUIET : PLAIN)

@@ -33,7 +33,7 @@ function findSeries(rows: readonly EventRow[], names: NameLookup): readonly Seri
   const all: Series[] = []
   const openByService = new Map<string, Map<string, Series>>()
   for (const row of rows) {
-    const failure = findFailure(row, names)
+    const failure = findRowFailure(row, names)
     if (failure === null) {
       openByService.delete(nameChangedService(row) ?? '')
       continue
@@ -52,7 +52,7 @@ function findSeries(rows: readonly EventRow[], names: NameLookup): readonly Seri
 }
 
 /** `null` for other rows. Tasks that were lost together share a row already. */
-function findFailure(row: EventRow, names: NameLookup): TaskEndEvent | null {
+export function findRowFailure(row: EventRow, names: NameLookup): TaskEndEvent | null {
   if (row.kind === 'earlier')
     return 'task' in row && row.isFailure && row.lostTasks === undefined ? toTaskEnd(row.task, names) : null
   if (row.kind !== 'happening' || row.happening.kind !== 'task-ended') return null

@@ -1,20 +1,22 @@
 import { sum } from '../../../basics/amounts.ts'
+import { takeCells } from '../../../basics/cells.ts'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import { listNames } from '../../../basics/name-lists.ts'
-import { type Row, span } from '../../../text/row.ts'
+import { findReasonStart } from '../../../swarm/logs/find-error-line.ts'
+import { type Row, span, textOfRow } from '../../../text/row.ts'
 import { QUIET } from '../../../text/theme/theme.ts'
 import type { Area } from '../../components/area.ts'
 import { drawLevel } from '../../components/level.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import { shareFairly } from '../panels/layout.ts'
-import type { FailureText } from '../problems/cause.ts'
+import { type FailureText, listLeads } from '../problems/cause.ts'
 import type { ProblemGroup } from '../problems/problem-groups.ts'
 import { type ListedProblem, listProblems } from '../problems/problem-list.ts'
 import { problemLook } from '../problems/problems.ts'
 
-/** The lines of each problem, at least one. Spare lines continue the causes, and name the services of a group. */
+/** The lines of each problem, at least one. Spare lines continue the causes, name the services of a group, and then add guesses. */
 export function drawProblems(state: State, problems: readonly ProblemGroup[], area: Area): readonly (readonly Row[])[] {
   const { width, height } = area
   const nameWidth = measureNames(state, problems, width)
@@ -25,7 +27,22 @@ export function drawProblems(state: State, problems: readonly ProblemGroup[], ar
     problems.map((problem, index) => Math.max(0, draw(problem, height).length - (needed[index] ?? 0))),
     height - sum(needed),
   )
-  return problems.map((problem, index) => draw(problem, (needed[index] ?? 1) + (spare[index] ?? 0)))
+  const drawn = problems.map((problem, index) => draw(problem, (needed[index] ?? 1) + (spare[index] ?? 0)))
+  let left = height - sum(drawn.map(({ length }) => length))
+  return problems.map((problem, index) => {
+    const guess = drawGuess(state, problem, nameWidth, { width, height: left })
+    left -= guess.length
+    return [...(drawn[index] ?? []), ...guess]
+  })
+}
+
+/** Is left out unless it fits as a whole. It begins in the column of the causes. */
+function drawGuess(state: State, problem: ProblemGroup, nameWidth: number, { width, height }: Area): readonly Row[] {
+  const { guess = '' } = problem.explain(state)
+  if (guess === '' || problem.members !== undefined) return []
+  const indent = hasShortName(state, problem, width) ? span(' '.repeat(nameWidth + SIGN_AND_AGE_WIDTH)) : INDENT
+  const lines = typesetterOf(state).wrap([span(guess, QUIET)], width - indent.text.length)
+  return lines.length <= height ? lines.map(line => [indent, ...line]) : []
 }
 
 /**
@@ -95,21 +112,46 @@ function drawBeside(state: State, start: Row, words: string, { width, height }: 
  * The reason of a failure begins in the second row if it then needs no line break, or would be cut otherwise. In a single row, the
  * words before it become fewer.
  */
-function drawFailure(state: State, start: Row, { lead, shortLead, reason }: FailureText, area: Area): readonly Row[] {
+function drawFailure(state: State, start: Row, failure: FailureText, area: Area): readonly Row[] {
   const { measure } = typesetterOf(state)
   const { width, height } = area
+  const { reason } = failure
+  const leads = listLeads(failure)
+  const [lead] = leads
   const room = width - measure(start)
   const reasonWidth = measure(toRow(reason))
-  const showsEnough = measure(lead) + Math.min(reasonWidth, MIN_REASON_WIDTH) <= room
-  if (height === 1) return drawBeside(state, start, (showsEnough ? lead : shortLead) + reason, area)
+  const chooseLead = (cells: number): string => leads.find(one => measure(one) + cells <= room) ?? leads[2]
+  const isQuote = failure.exit !== undefined
+  const shorten = (rest: Area): string => (isQuote ? shortenQuote(state, reason, rest) : reason)
+  const besideReason = chooseLead(Math.min(reasonWidth, MIN_REASON_WIDTH))
+  if (height === 1)
+    return drawBeside(state, start, besideReason + shorten({ width: room - measure(besideReason), height }), area)
   const flowing = drawBeside(state, start, lead + reason, { width, height: height + 1 })
   const isWhole = flowing.length <= (reasonWidth <= room ? 1 : height)
-  if (isWhole || (lead === '' && showsEnough)) return drawBeside(state, start, lead + reason, area)
+  if (isWhole || (lead === '' && room >= Math.min(reasonWidth, MIN_REASON_WIDTH)))
+    return drawBeside(state, start, lead + reason, area)
   const below = reasonWidth <= room ? span(' '.repeat(measure(start))) : INDENT
+  const rest = { width: width - below.text.length, height: height - 1 }
   return [
-    ...drawBeside(state, start, lead, { width, height: 1 }),
-    ...drawBeside(state, [below], reason, { width, height: height - 1 }),
+    ...drawBeside(state, start, isQuote ? chooseLead(-' '.length) : lead, { width, height: 1 }),
+    ...drawBeside(state, [below], shorten(rest), { width, height: rest.height }),
   ]
+}
+
+/** Cuts a line of the log in its middle. Its end is cut too if the words of the reason would be lost otherwise. */
+function shortenQuote(state: State, quote: string, { width, height }: Area): string {
+  const { wrap, keepEnd, measure, toVisible, glyphs } = typesetterOf(state)
+  const text = toVisible(quote)
+  const lines = wrap(toRow(text), width).map(textOfRow)
+  if (lines.length <= height) return text
+  const reasonAt = findReasonStart(text)
+  const startShare = reasonAt < 0.4 * width ? 0.7 : 0.25
+  const start =
+    height > 1 ? `${lines.slice(0, height - 1).join(' ')} ` : takeCells(text, Math.floor(startShare * width))
+  const left = height > 1 ? width : width - measure(start)
+  const reason = text.slice(reasonAt)
+  const staysInSight = reasonAt < start.length || measure(reason) < left
+  return start + (staysInSight ? keepEnd(text, left) : glyphs.cut + reason)
 }
 
 /** As many whole names as fit, and the number of the others. */

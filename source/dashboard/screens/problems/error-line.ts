@@ -2,19 +2,21 @@
 
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { LogTailRef } from '../../../swarm/api/references.ts'
-import { findLastErrorLine, shortenLogLine } from '../../../swarm/logs/tail.ts'
+import { describeTaskEnd } from '../../../swarm/cluster/slots/task-end.ts'
+import { parseLogMessage } from '../../../swarm/logs/parse-message.ts'
 import { findResource, isLogTail, type LogTailResource, tailOf } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 import { explainSlot } from '../slot/explanation.ts'
 import { findReadableLog, tailRef } from '../slot/logged-tasks.ts'
-import type { Cause } from './cause.ts'
+import { type Cause, formatFailureText } from './cause.ts'
 
-/** Replaces the exit code of a crash by the program's error, once a log with that has arrived. */
+/** Adds the program's error to the exit code of a crash, once a log with that has arrived. */
 export function quoteErrorLine(state: State, cause: Cause): Cause {
-  const { failure } = cause
-  const task = failure?.crashed && explainSlot(failure.crashed).task
-  const reason = task ? findErrorLine(state, tailRef(task)) : ''
-  return failure && reason !== '' ? { ...cause, text: failure.lead + reason, failure: { ...failure, reason } } : cause
+  const task = cause.failure?.crashed && explainSlot(cause.failure.crashed).task
+  const reason = task ? findQuote(state, tailRef(task)) : ''
+  if (cause.failure === undefined || !task || reason === '') return cause
+  const failure = { ...cause.failure, reason, exit: `exit code ${describeTaskEnd(task, null).exitCode}` }
+  return { ...cause, text: formatFailureText(failure), failure }
 }
 
 /**
@@ -35,10 +37,10 @@ export function findNextErrorLog(state: State, causes: readonly Cause[]): readon
 const INTERVAL_MS = 30 * SECOND_MS
 
 /** The error in the last log of a task that has ended like this one, in any slot; `''` if there is none. Untrusted text. */
-function findErrorLine(state: State, { end }: LogTailRef): string {
-  const logs = listTails(state).flatMap(tail => (tail.ref.end === end ? [tailOf(tail).lines] : []))
-  const lines = logs.findLast(({ length }) => length > 0) ?? []
-  return shortenLogLine(lines[findLastErrorLine(lines)] ?? '')
+function findQuote(state: State, { end }: LogTailRef): string {
+  const logs = listTails(state).flatMap(tail => (tail.ref.end === end ? tailOf(tail) : []))
+  const log = logs.findLast(({ lines }) => lines.length > 0)
+  return parseLogMessage(log?.lines[log.errorIndex] ?? '').text
 }
 
 /** In the order of their requests. */

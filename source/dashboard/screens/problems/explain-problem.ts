@@ -21,9 +21,12 @@ const joinCauses = memoizeLast((problem: BrokenObject, state: State): Cause => {
   const causes = listCauses(state, problem)
   const [age = null] = causes.flatMap(({ age }) => age ?? []).toSorted((one, other) => other.ms - one.ms)
   const text = causes.map(({ text }) => text).join('; ')
-  const failure = causes.at(-1)?.failure
-  const lead = [...causes.slice(0, -1).map(({ text }) => text), failure?.lead].join('; ')
-  return { text, age, failure: failure && { ...failure, lead } }
+  const { failure, guess } = causes.at(-1) ?? {}
+  const others = causes
+    .slice(0, -1)
+    .map(({ text }) => text)
+    .join('; ')
+  return { text, age, guess, failure: failure && { ...failure, others } }
 })
 
 function listCauses(state: State, problem: BrokenObject): readonly Cause[] {

@@ -1,18 +1,16 @@
 import { EXIT_SIGABRT, EXIT_SIGTERM } from '../../../basics/exit-codes.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
+import { joinSentences } from '../../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/slots/down-reason.ts'
-import {
-  findFailureSeries,
-  MAX_SERIES_BREAK_MS,
-  selectLatestCause,
-} from '../../../swarm/cluster/slots/failure-series.ts'
+import { findFailureSeries, mayLackFailures, selectLatestCause } from '../../../swarm/cluster/slots/failure-series.ts'
 import { findRestartRule } from '../../../swarm/cluster/slots/shortage.ts'
 import { judgeSlot } from '../../../swarm/cluster/slots/slot-condition.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slots/slot-task.ts'
-import { shortenTaskError } from '../../../swarm/cluster/slots/task-end.ts'
+import { PROBABLY_UNHEALTHY, shortenTaskError } from '../../../swarm/cluster/slots/task-end.ts'
+import { explainSuspectPeer, findSuspectPeer } from '../../../swarm/cluster/updates/down-peers.ts'
 import {
   findNewestFailureIfPaused,
   findTaskThatStoppedUpdate,
@@ -32,7 +30,7 @@ import type { State } from '../../state/state.ts'
 import type { TaskHistory } from '../../state/task-history.ts'
 import { explainSlot, type SlotExplanation } from '../slot/explanation.ts'
 import { findSlotContext, type SlotContext } from '../slot/slot-context.ts'
-import { type Cause, measureAge } from './cause.ts'
+import { type Cause, formatFailureText, measureAge } from './cause.ts'
 
 /** A stopped update, and the cause of the worst slot with the age of all broken slots. */
 export function listServiceCauses(
@@ -47,11 +45,12 @@ export function listServiceCauses(
   if (worst === undefined || worst.idleReason !== null) return others
   const { since, isMinimum } = findTroubleStart(problem, entry, state.swarm.taskHistory)
   const context = findSlotContext(state, worst, entry, cluster)
-  return [
-    ...others,
-    { ...formatExplanation(context, findVerdict(problem, context)), age: measureAge(state, since, isMinimum) },
-  ]
+  const verdict = findVerdict(problem, context)
+  const words = formatExplanation(context, verdict, verdict === RUNS_AGAIN ? ' after a failure' : '')
+  return [...others, { ...words, age: measureAge(state, since, isMinimum) }]
 }
+
+const RUNS_AGAIN = 'runs again'
 
 type Owner = { readonly state: State; readonly entry: ClusterService; readonly cluster: Cluster }
 
@@ -60,6 +59,16 @@ type Owner = { readonly state: State; readonly entry: ClusterService; readonly c
  * `detail` follows it.
  */
 function formatExplanation(context: SlotContext, verdict: string, detail = ''): Omit<Cause, 'age'> {
+  return { ...formatTrouble(context, verdict, detail), guess: formatGuesses(context) }
+}
+
+function formatGuesses(context: SlotContext): string {
+  const { guess, brief } = explainSlot(context)
+  const peer = findSuspectPeer(context.service, context.cluster)
+  return joinSentences(brief === PROBABLY_UNHEALTHY ? '' : guess, peer === null ? '' : explainSuspectPeer(peer))
+}
+
+function formatTrouble(context: SlotContext, verdict: string, detail: string): Omit<Cause, 'age'> {
   const explanation = explainSlot(context)
   const { task, state, obstacle, brief, error, exit } = explanation
   if (obstacle !== '') return { text: context.slot.isRunning ? `update waits: ${obstacle}` : obstacle }
@@ -68,11 +77,11 @@ function formatExplanation(context: SlotContext, verdict: string, detail = ''): 
     return { text: `${context.slot.name} has no running task` }
   if (brief + error + exit === '') return { text: [verdict, state].filter(Boolean).join(': ') }
   const isPlainCrash = brief + error === ''
-  const words = verdict + detail || (isPlainCrash ? state : '')
-  const [lead, shortLead] = [words && `${words}: `, verdict && `${verdict}: `]
+  const lead = verdict + detail || (isPlainCrash ? state : '')
   const reason = isPlainCrash ? exit : formatReason(explanation)
   const crashed = isPlainCrash && !wasEndedFromOutside(task) ? context : null
-  return { text: lead + reason, failure: { lead, shortLead, reason, crashed } }
+  const failure = { lead, shortLead: verdict, reason, crashed }
+  return { text: formatFailureText(failure), failure }
 }
 
 /** After a signal or the loss of its engine, an error in the log is an earlier one. Only SIGABRT follows a message. */
@@ -98,7 +107,7 @@ function findVerdict({ findings }: BrokenObject, { service, slot, now }: SlotCon
     return service.kind === 'job' ? 'not restarted for now' : 'not restarted'
   // In a start-first update, the old task runs while the new ones fail.
   const hasRecovered = findings.some(({ kind }) => kind === 'recovered') && !hasUnfinishedUpdate(service.service)
-  return hasRecovered ? 'runs again after' : ''
+  return hasRecovered ? RUNS_AGAIN : ''
 }
 
 /** `update paused: exit code 1`, by the slot whose task has stopped the update. `message` stands for a task that has not failed. */
@@ -192,16 +201,6 @@ const measureEpisode = memoizeLast(
     const series = selectLatestCause(findFailureSeries(tasks, { service, kind }), 'episode')
     const first = series.at(-1)
     if (first === undefined) return null
-    return { since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
+    return { since: first.stateAt, isMinimum: mayLackFailures([first], tasks, service) }
   },
 )
-
-/** Swarm keeps only the last tasks of a slot, so earlier failures may be missing. */
-function isFirstFailure(task: Task, tasks: readonly Task[], service: Service): boolean {
-  const before = tasks[tasks.indexOf(task) + 1]
-  const hasRunLong = task.stateAt - task.createdAt > MAX_SERIES_BREAK_MS
-  const followsChange = task.createdAt - service.updatedAt < FIRST_TASK_WITHIN_MS
-  return hasRunLong || followsChange || (before !== undefined && task.createdAt - before.stateAt < FIRST_TASK_WITHIN_MS)
-}
-
-const FIRST_TASK_WITHIN_MS = 5_000

@@ -14,8 +14,13 @@ import type { SettingChange } from '../../../swarm/snapshot/diff-specs.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 
-/** `recorded`: for the clipboard, without the values that may be secrets. */
-export type ChangeSummary = { readonly text: string; readonly recorded: string }
+export type ChangeSummary = {
+  readonly text: string
+  /** For the clipboard, without the values that may be secrets. */
+  readonly recorded: string
+  /** With all values, for the screen after the user has asked for them. */
+  readonly revealed: string
+}
 
 /** `image web 1 → 2, memory limit 64 MiB → 128 MiB`. `null` if no setting has changed. Untrusted text. */
 export function summariseChanges(
@@ -29,6 +34,7 @@ export function summariseChanges(
   return {
     text: lines.map(({ text }) => text).join(', '),
     recorded: lines.map(({ text, recorded = text }) => recorded).join(', '),
+    revealed: lines.map(({ text, revealed = text }) => revealed).join(', '),
   }
 }
 

@@ -78,8 +78,8 @@ function diffTemplates(older: TaskTemplate, newer: TaskTemplate): readonly Setti
   return joinMounts(listSettingChanges(before, after))
 }
 
-/** A cast hides values only in the specs that a service has now. So an earlier spec shows none that may be secret. */
+/** A cast hides values only in the specs that a service has now. So an earlier spec shows none that may be secret, until they are revealed. */
 function describe(when: string, settings: readonly SettingChange[], { networks }: SlotContext): readonly DatedChange[] {
-  const recorded = summariseChanges(settings, networks ?? [])?.recorded
-  return recorded === undefined ? [] : [{ when, text: recorded, recorded }]
+  const summary = summariseChanges(settings, networks ?? [])
+  return summary === null ? [] : [{ ...summary, when, text: summary.recorded }]
 }

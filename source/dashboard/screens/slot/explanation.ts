@@ -10,6 +10,8 @@ import { explainTaskState } from '../../../swarm/cluster/slots/explain-state.ts'
 import { createFailureKey, type EndedTaskGroup, groupFailures } from '../../../swarm/cluster/slots/failures.ts'
 import { explainLoss, formatShortageCause } from '../../../swarm/cluster/slots/shortage.ts'
 import { describeTaskEnd, formatFailureReason, PROBABLY_UNHEALTHY } from '../../../swarm/cluster/slots/task-end.ts'
+import { createWantedFilter } from '../../../swarm/cluster/updates/task-version.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/updates/update-progress.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { hasFailedOrWasLost, hasFailedToStart, isEvicted, UNHEALTHY_ERROR } from '../../../swarm/life/outcome.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -60,7 +62,7 @@ export const explainSlot = memoize((context: SlotContext): SlotExplanation => {
   const key = task && createFailureKey(task)
   const failures = (task && listFailures(context, task).find(group => group.key === key)) ?? null
   const isFailing = failures !== null && isFailingNow(context, failures)
-  const reasons = findReasons(context, task, troubled !== null)
+  const reasons = findReasons(context, task, troubled !== null || isOfUnfinishedUpdate(context, task))
   const obstacle = isFailing || (failures === null && task?.error) ? '' : findObstacle(context)
   return {
     ...reasons,
@@ -90,15 +92,18 @@ export const listFailures = (
 const groupOwnFailures = memoizeLast(
   (
     observed: SlotContext['tasks'],
-    { kind }: ClusterService,
+    { service, kind }: ClusterService,
     nodeById: NodeIndex['nodeById'],
     lastNodeNames: NodeIndex['lastNodeNames'],
     version: string | undefined,
   ) =>
     groupFailures(
-      observed.flatMap(({ task }) => (version === undefined || task.template.unforcedVersion === version ? task : [])),
+      [observed.map(({ task }) => task)],
+      service,
       { nodeById, ...(lastNodeNames && { lastNodeNames }) },
-      task => hasFailedOrWasLost(task) || hasEndedUnexpectedly(task, kind),
+      task =>
+        (version === undefined || task.template.unforcedVersion === version) &&
+        (hasFailedOrWasLost(task) || hasEndedUnexpectedly(task, kind)),
     ),
 )
 
@@ -125,13 +130,18 @@ function nameState({ service, slot, cluster }: SlotContext, task: Task, failures
   return isLoop ? 'keeps crashing' : 'crashed'
 }
 
+/** The old task of a start-first update keeps its slot running. The failure is not over, in whichever slot it was. */
+const isOfUnfinishedUpdate = ({ service: entry }: SlotContext, task: Task | null): boolean =>
+  task !== null && hasUnfinishedUpdate(entry.service) && createWantedFilter(entry)(task)
+
 /** `needsCause`: the error still matters. */
 function findReasons(context: SlotContext, task: Task | null, needsCause: boolean): Reasons {
   if (task === null) return { ...NO_CAUSE, error: '', exit: '' }
   const { cause, guess, brief } = needsCause ? findCause(context, task) : NO_CAUSE
-  const { exitCode } = describeTaskEnd(task, null)
+  const end = describeTaskEnd(task, context.service.service)
+  const { exitCode } = end
   const hasExited = exitCode !== null && ['failed', 'complete'].includes(task.state) && !hasFailedToStart(task)
-  const exit = brief === '' ? formatFailureReason({ error: '', exitCode }) : `exit code ${exitCode}`
+  const exit = brief === '' ? formatFailureReason({ ...end, error: '' }) : `exit code ${exitCode}`
   const error = brief !== '' || (hasExited && PLAIN_EXIT.test(task.error)) ? '' : task.error
   return { cause, guess, brief, error, exit: hasExited ? exit : '' }
 }

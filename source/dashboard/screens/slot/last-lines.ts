@@ -6,7 +6,7 @@ import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { discardsLog } from '../../../swarm/cluster/engines/log-driver.ts'
 import { createFailureKey } from '../../../swarm/cluster/slots/failures.ts'
 import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
-import { findLastErrorLine } from '../../../swarm/logs/tail.ts'
+import type { LogTail } from '../../../swarm/logs/tail.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
@@ -42,7 +42,7 @@ export function logFacts(state: State, context: SlotContext, kept: readonly Fact
   if (unreadable !== null) return [noteFact(unreadable), ...logDriverFacts(latest.task, context)]
   if (answer === undefined) return [noteFact('Reading the last lines…')]
   const { task, resource } = answer
-  const tails = answers.map(one => measureTail(state, kept, tailOf(one.resource).lines))
+  const tails = answers.map(one => measureTail(state, kept, tailOf(one.resource)))
   const [tail] = tails as [MeasuredTail]
   const note =
     tail.lines.length === 0
@@ -67,7 +67,7 @@ function formatLogAge(task: Task, context: SlotContext, now: number): string {
   return isPresent ? '' : `Of the task that failed ${formatAge(task.stateAt, now)}:`
 }
 
-/** `errorIndex`: of the last line with an error, or -1. That line wraps to `errorRows`. `rows`: for it and the last lines. */
+/** `errorIndex`: of the line that explains the crash, or -1. That line wraps to `errorRows`. `rows`: for it and the last lines. */
 type MeasuredTail = {
   readonly lines: readonly string[]
   readonly errorIndex: number
@@ -75,8 +75,7 @@ type MeasuredTail = {
   readonly rows: number
 }
 
-function measureTail(state: State, facts: readonly Fact[], lines: readonly string[]): MeasuredTail {
-  const errorIndex = findLastErrorLine(lines)
+function measureTail(state: State, facts: readonly Fact[], { lines, errorIndex }: LogTail): MeasuredTail {
   const error = { ...noteFact(lines[errorIndex] ?? ''), maxRows: MAX_ERROR_ROWS }
   const errorRows = errorIndex < 0 ? 0 : countFreeRows(state, facts) - countFreeRows(state, [error, ...facts])
   const others = [...lines.keys()].slice(-maxLines(state)).filter(index => index !== errorIndex)

@@ -25,6 +25,7 @@ export const tailRef = (task: Task): LogTailRef => ({
   taskId: task.id,
   serviceId: task.serviceId,
   end: isTerminal(task.state) ? `${task.template.unforcedVersion} ${createFailureKey(task)}` : null,
+  endedAt: isTerminal(task.state) ? task.sighting.at : null,
 })
 
 /**

@@ -10,6 +10,7 @@ import { isSameVersion } from '../../../swarm/cluster/updates/task-version.ts'
 import { MAX_STOP_WAIT_MS } from '../../../swarm/life/task-times.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
+import { readSwarmSettings } from '../../../swarm/snapshot/swarm-settings.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
 import type { Fact } from '../../components/facts/fact.ts'
@@ -44,7 +45,7 @@ function explainNextSteps(
     case 'stopping':
       return explainDelayedStart(context)
     case 'unreported':
-      return ['Swarm keeps the task until it marks the node as down, usually within 30 s']
+      return [`Swarm keeps the task until it marks the node as down${formatGracePeriod(reason.since, context)}`]
     case 'on-down-node':
       return explainNodeDown(reason.nodeId, context)
     case 'failing':
@@ -56,6 +57,15 @@ function explainNextSteps(
     default:
       return assertNever(reason)
   }
+}
+
+/**
+ * A new leader waits for six heartbeats of each node. `''` if their period is unknown, or if that time has passed.
+ * Source: moby/swarmkit manager/dispatcher/nodes.go (AddUnknown)
+ */
+function formatGracePeriod(since: number, { cluster, now }: SlotContext): string {
+  const graceMs = 6 * (readSwarmSettings(cluster.snapshot.apiCluster)?.heartbeatMs ?? 0)
+  return graceMs === 0 || now - since > graceMs ? '' : `, usually within ${formatShortDuration(graceMs)}`
 }
 
 function explainDroppedTask({ service: { service }, slot: { liveTask }, cluster }: SlotContext): string | null {

@@ -1,13 +1,12 @@
 /* The first lines of the why page: the state of the slot, its failures, and the update of its service. */
 
-import { formatShortDuration } from '../../../basics/durations.ts'
-import { formatOnNodes, listNames } from '../../../basics/name-lists.ts'
+import { listNames } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter, joinSentences } from '../../../basics/text.ts'
 import type { Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { isInCrashLoop } from '../../../swarm/cluster/slots/crash-loops.ts'
 import { findReplacementBlocker } from '../../../swarm/cluster/slots/down-reason.ts'
-import { createFailureKey, type EndedTaskGroup } from '../../../swarm/cluster/slots/failures.ts'
+import { createFailureKey, type EndedTaskGroup, formatFailureCount } from '../../../swarm/cluster/slots/failures.ts'
 import { judgeSlot } from '../../../swarm/cluster/slots/slot-condition.ts'
 import { findCurrentTask } from '../../../swarm/cluster/slots/slot-task.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
@@ -113,12 +112,9 @@ function formatFailures(context: SlotContext, now: number): string {
   if (failures === null) return ''
   const restart = failures.lostWith === 'engine' ? 'probably at a restart of its engine' : ''
   const age = isFailing && failures.count > 1 ? '' : formatLastFailure(failures, now)
-  const parts = [exit || (isFailing ? '' : state), restart, formatFrequency(failures), age]
+  const parts = [exit || (isFailing ? '' : state), restart, formatFailureCount(failures, 'times'), age]
   return capitaliseFirstLetter(parts.filter(Boolean).join(', '))
 }
-
-export const formatFrequency = ({ count, nodes, firstAt, lastAt }: EndedTaskGroup): string =>
-  `${count === 1 ? 'once' : `${count} times in ${formatShortDuration(lastAt - firstAt)}`}${formatOnNodes(nodes)}`
 
 export const formatLastFailure = ({ count, lastAt }: EndedTaskGroup, now: number): string =>
   `${count === 1 ? '' : 'last '}${formatAge(lastAt, now)}`

@@ -3,7 +3,7 @@ import { formatNames } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter } from '../../../basics/text.ts'
 import { explainMissingData, findMissingData } from '../../../swarm/cluster/data/local-data.ts'
 import { explainDockerCounts, formatAge, formatImageBeside } from '../../../swarm/cluster/docker-format.ts'
-import { formatFailureTiming } from '../../../swarm/cluster/slots/failures.ts'
+import { formatFailureCount, formatFailureTiming } from '../../../swarm/cluster/slots/failures.ts'
 import { formatFailureReason, shortenTaskError } from '../../../swarm/cluster/slots/task-end.ts'
 import { explainSuspectPeer, findSuspectPeer } from '../../../swarm/cluster/updates/down-peers.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
@@ -15,6 +15,7 @@ import { swarmNow } from '../../state/clock.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import { findObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
+import { isRevealed } from '../inspect/inspected-document.ts'
 import { foldedRemedyFacts } from '../problems/advice-facts.ts'
 import { healthCheckFacts } from '../service/service-facts.ts'
 import { findShownService } from '../shown-service.ts'
@@ -23,7 +24,7 @@ import { failedCheckFacts } from './failed-container.ts'
 import { logFacts } from './last-lines.ts'
 import { nextStepFacts } from './next-steps.ts'
 import { networkFacts, slotPlacementFacts } from './placement.ts'
-import { formatFrequency, formatLastFailure, problemFacts } from './problem-facts.ts'
+import { formatLastFailure, problemFacts } from './problem-facts.ts'
 import { findShownContext } from './shown-slot.ts'
 import type { SlotContext } from './slot-context.ts'
 import { MAX_FAILURE_AGE_MS } from './troubled-task.ts'
@@ -38,7 +39,7 @@ export const slotFacts = memoize((state: State): readonly Fact[] => {
   if (context === null) return missingSlotFacts(state)
   const { task, fixes } = explainSlot(context)
   const upper = [...problemFacts(state, context), ...causeFacts(context), ...failedCheckFacts(task)]
-  const [changes, advice] = [changeFacts(context), foldedRemedyFacts(fixes)]
+  const [changes, advice] = [changeFacts(context, state.past === null && isRevealed(state)), foldedRemedyFacts(fixes)]
   const details = detailFacts(context, swarmNow(state))
   const log = logFacts(state, context, [...upper, ...changes, ...(advice.length > 0 ? advice : details)])
   const sections = [[...upper, ...log, ...changes], advice, details].filter(({ length }) => length > 0)
@@ -87,17 +88,25 @@ function causeFacts(context: SlotContext): readonly Fact[] {
 /** Errors can have thousands of characters. */
 const MAX_ERROR_ROWS = 6
 
-const changeFacts = (context: SlotContext): readonly Fact[] =>
+/** Whether the page masks values of a change that the user can reveal. */
+export function hasMaskedChanges(state: State): boolean {
+  const context = state.past === null ? findShownContext(state) : null
+  return context !== null && explainSlot(context).changes.some(({ text, revealed }) => text !== revealed)
+}
+
+const changeFacts = (context: SlotContext, showsValues: boolean): readonly Fact[] =>
   factList(
     'changed',
-    explainSlot(context).changes.map(({ when, text, recorded }, index) => ({
+    explainSlot(context).changes.map(({ when, text, recorded, revealed }, index) => ({
       name: String(index),
-      parts: [span(`${when}: `, QUIET), span(text)],
-      maxRows: index === 0 ? 3 : 2,
+      parts: [span(`${when}: `, QUIET), span(showsValues ? revealed : text)],
+      maxRows: showsValues ? MAX_REVEALED_ROWS : index === 0 ? 3 : 2,
       copies: `${when}: ${recorded}`,
       opens: screenOf({ kind: 'service', id: context.service.service.id }),
     })),
   )
+
+const MAX_REVEALED_ROWS = 10
 
 /** `now`: not rounded, so that the ages are those in the list of tasks. */
 function detailFacts(context: SlotContext, now: number): readonly Fact[] {
@@ -153,7 +162,7 @@ function earlierFacts(context: SlotContext, now: number): readonly Fact[] {
     groups.slice(0, MAX_EARLIER_CAUSES).map(group => {
       const end = group.state === 'complete' ? { error: '', exitCode: 0 } : group
       const reason = group.state === 'orphaned' ? 'lost with its node' : shortenTaskError(formatFailureReason(end))
-      const when = `${formatFrequency(group)}, ${formatLastFailure(group, now)}`
+      const when = `${formatFailureCount(group, 'times')}, ${formatLastFailure(group, now)}`
       return {
         name: group.key,
         parts: [span(`${capitaliseFirstLetter(when)}: `, QUIET), span(reason)],

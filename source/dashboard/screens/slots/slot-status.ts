@@ -14,6 +14,7 @@ import {
   findFailingReason,
   findReplacementBlocker,
 } from '../../../swarm/cluster/slots/down-reason.ts'
+import { formatMinimum } from '../../../swarm/cluster/slots/failure-series.ts'
 import { findActivity } from '../../../swarm/cluster/slots/find-activity.ts'
 import { findActiveTask } from '../../../swarm/cluster/slots/slot-task.ts'
 import { formatRestarted, shortenPullError } from '../../../swarm/cluster/slots/task-end.ts'
@@ -140,7 +141,8 @@ function formatShortReason(reason: DownReason, now: number, width: number): stri
     case 'on-down-node':
       return 'Node down'
     case 'failing':
-      return reason.times === 1 ? 'Failed once' : formatFailures(reason.times, now - reason.since, width)
+      if (reason.times === 1) return 'Failed once'
+      return formatFailures(formatMinimum(reason.times, reason.isMinimum), now - reason.since, width)
     case 'ended':
       return reason.state === 'complete' ? 'Exited' : capitalise(reason.state)
     case 'no-task':
@@ -151,7 +153,7 @@ function formatShortReason(reason: DownReason, now: number, width: number): stri
 }
 
 /** The count can reach back much further than the time line beside it, so it never stands without its span. */
-function formatFailures(times: number, spanMs: number, width: number): string {
+function formatFailures(times: string, spanMs: number, width: number): string {
   const within = `in ${formatShortDuration(spanMs)}`
   const texts = [
     `Failed ${times} times ${within}`,

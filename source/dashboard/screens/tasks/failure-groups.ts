@@ -20,10 +20,15 @@ export function groupRecentFailures(state: State, service: ClusterService): read
   const found = cached.get(key)
   if (found !== undefined) return found
   const since = windowMs === null ? 0 : cluster.snapshot.takenAt - windowMs
-  const failures = [...observedTasksBySlot(state.swarm.taskHistory, service).values()].flatMap(tasks =>
-    tasks.map(({ task }) => task).filter(task => hasFailedOrWasLost(task) && task.stateAt >= since),
+  const slots = Array.from(observedTasksBySlot(state.swarm.taskHistory, service).values(), observed =>
+    observed.map(({ task }) => task),
   )
-  const groups = groupFailures(failures, cluster)
+  const groups = groupFailures(
+    slots,
+    service.service,
+    cluster,
+    task => hasFailedOrWasLost(task) && task.stateAt >= since,
+  )
   cached.set(key, groups)
   return groups
 }

@@ -7,7 +7,7 @@ import type { Service } from '../../snapshot/service.ts'
 import type { Task } from '../../snapshot/task.ts'
 import type { ClusterNode, ClusterService, DownReason, NodeIndex, Slot, SlotOwner, StartupState } from '../cluster.ts'
 import { fitsWithout } from '../placement/scheduler-view.ts'
-import { findFailureSeries, selectLatestCause } from './failure-series.ts'
+import { findFailureSeries, formatMinimum, mayLackFailures, selectLatestCause } from './failure-series.ts'
 import { findActivity } from './find-activity.ts'
 import { describeTaskEnd, formatFailureReason, shortenPullError, type TaskEnd } from './task-end.ts'
 
@@ -146,6 +146,7 @@ export function findFailingReason(tasks: readonly Task[], owner: SlotOwner): Dow
     ...describeTaskEnd(latest, owner.service),
     nodeId: latest.nodeId,
     times: sameCause.length,
+    ...(sameCause.length > 1 && mayLackFailures(sameCause, tasks, owner.service) && { isMinimum: true }),
     since: (sameCause.at(-1) ?? latest).stateAt,
   }
 }
@@ -206,7 +207,7 @@ export function explainDownReason(reason: DownReason, nodeName: (id: string) => 
     case 'failing':
       return reason.times === 1
         ? `Failed once${formatFailure(reason)} (on ${nodeName(reason.nodeId)})`
-        : `Failed ${reason.times} times${formatTimeSince(reason, now, 'in ')}${formatFailure(reason)} (last on ${nodeName(reason.nodeId)})`
+        : `Failed ${formatMinimum(reason.times, reason.isMinimum)} times${formatTimeSince(reason, now, 'in ')}${formatFailure(reason)} (last on ${nodeName(reason.nodeId)})`
     case 'ended':
       return `${capitalise(reason.state)}, not restarted${formatFailure(reason)} (${[formatTimeSince(reason, now, '', ' ago').trim(), `on ${nodeName(reason.nodeId)}`].filter(Boolean).join(' ')})`
     case 'no-task':

@@ -2,6 +2,7 @@ import { memoize, memoizeText, shareText } from '../../../basics/memoize.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { hasFailed, mayHaveBeenStopped, mayHaveEndedWithEngine } from '../../life/outcome.ts'
 import { isTerminal, type TaskState } from '../../rules/task-states.ts'
+import type { Service } from '../../snapshot/service.ts'
 import type { Loss, Task } from '../../snapshot/task.ts'
 import type { SlotOwner } from '../cluster.ts'
 import { hasCrashed, hasRecycledItself } from '../service-kind.ts'
@@ -114,6 +115,26 @@ const mayHaveStayedUnhealthy = (task: Task, current: Task): boolean =>
   task.template.healthCheck === null &&
   task.sighting.earlier?.state !== 'running' &&
   hasRecycledItself(task)
+
+/**
+ * Whether a count of these failures, or the age of the first one, may be too low. Swarm keeps only the last tasks of a
+ * slot. `tasks`: the known tasks of one slot, newest first.
+ */
+export function mayLackFailures(failures: readonly Task[], tasks: readonly Task[], service: Service): boolean {
+  const changeTimes = [service.createdAt, service.updatedAt, service.update?.startedAt ?? 0]
+  return tasks.some((task, index) => {
+    const before = tasks[index + 1]
+    const followsTask = before !== undefined && task.createdAt - before.stateAt < NEXT_TASK_WITHIN_MS
+    const followsChange = changeTimes.some(at => Math.abs(task.createdAt - at) < NEXT_TASK_WITHIN_MS)
+    const hasRunLong = task.stateAt - task.createdAt > MAX_SERIES_BREAK_MS
+    return !followsTask && !followsChange && !hasRunLong && failures.includes(task)
+  })
+}
+
+const NEXT_TASK_WITHIN_MS = 5_000
+
+/** `4`, or `4+` for a count that may be too low. */
+export const formatMinimum = (count: number, isMinimum = false): string => `${count}${isMinimum ? '+' : ''}`
 
 /** The failures of a series that have the cause of the latest one. */
 export const selectLatestCause = (series: readonly Task[], span: CauseSpan): readonly Task[] =>

@@ -5,8 +5,9 @@ import { SECOND_MS } from '../../../basics/time-units.ts'
 import { hasFailedOrWasLost } from '../../life/outcome.ts'
 import { measureSeenRuntime } from '../../life/task-life.ts'
 import type { TaskState } from '../../rules/task-states.ts'
+import type { Service } from '../../snapshot/service.ts'
 import { formatNodeName, type Loss, type NameLookup, type Task } from '../../snapshot/task.ts'
-import { groupByCause, identifyCause, toFailureFacts } from './failure-series.ts'
+import { formatMinimum, groupByCause, identifyCause, mayLackFailures, toFailureFacts } from './failure-series.ts'
 
 /**
  * Ended tasks with the same cause. Times are milliseconds since 1970, by the swarm's clock.
@@ -20,6 +21,8 @@ export type EndedTaskGroup = {
   readonly exitCode: number | null
   readonly lostWith: Loss | null
   readonly count: number
+  /** Swarm may have deleted further failures before swarmtop saw them. */
+  readonly isMinimum: boolean
   /** Names in natural order. */
   readonly nodes: readonly string[]
   readonly images: readonly string[]
@@ -31,15 +34,20 @@ export type EndedTaskGroup = {
   readonly typicalRuntimeMs: number | null
 }
 
-/** Groups failed tasks by their cause. The group with the latest failure comes first. */
+/**
+ * Groups the failed tasks of some slots by their cause. The group with the latest failure comes first. `slots`: the known
+ * tasks of each, newest first.
+ */
 export function groupFailures(
-  tasks: readonly Task[],
+  slots: readonly (readonly Task[])[],
+  service: Service,
   names: Omit<NameLookup, 'serviceById'>,
   isFailure: (task: Task) => boolean = hasFailedOrWasLost,
 ): readonly EndedTaskGroup[] {
-  return groupByCause(tasks.filter(isFailure), toFailureFacts, 'whole history').map(group =>
-    describeGroup(createFailureKey(group[0]), group, names),
-  )
+  return groupByCause(slots.flat().filter(isFailure), toFailureFacts, 'whole history').map(group => {
+    const isMinimum = slots.some(tasks => mayLackFailures(group, tasks, service))
+    return describeGroup(createFailureKey(group[0]), group, names, isMinimum)
+  })
 }
 
 /** Failures with the same key belong to one group. */
@@ -49,6 +57,7 @@ export function describeGroup(
   key: string,
   members: readonly Task[],
   names: Omit<NameLookup, 'serviceById'>,
+  isMinimum = false,
 ): EndedTaskGroup {
   const newestFirst = members.toSorted((a, b) => b.stateAt - a.stateAt)
   const times = newestFirst.map(task => task.stateAt)
@@ -63,6 +72,7 @@ export function describeGroup(
     exitCode: latest.exitCode,
     lostWith: toFailureFacts(latest).lostWith,
     count: members.length,
+    isMinimum,
     nodes: [...nodes].toSorted(compareNaturally),
     images: [...new Set(newestFirst.map(task => task.image))],
     firstAt: times.at(-1) ?? latest.stateAt,
@@ -82,9 +92,13 @@ function findUsualValue(newestFirst: readonly number[]): number | null {
  * Formats the number of failures, their period and their nodes: `4 × in 2 min on w2, w4`; `once on w2`. Contains names
  * of nodes: untrusted text.
  */
-export function formatFailureCount({ count, nodes, firstAt, lastAt }: EndedTaskGroup): string {
-  const frequency = count === 1 ? 'once' : `${count} × in ${formatShortDuration(lastAt - firstAt)}`
-  return frequency + formatOnNodes(nodes)
+export function formatFailureCount({ count, isMinimum, nodes, firstAt, lastAt }: EndedTaskGroup, unit = '×'): string {
+  return formatFrequency(count, isMinimum, lastAt - firstAt, unit) + formatOnNodes(nodes)
+}
+
+/** `4+ times in 2 min`, `once`. */
+export function formatFrequency(count: number, isMinimum: boolean, spanMs: number, unit = 'times'): string {
+  return count === 1 ? 'once' : `${formatMinimum(count, isMinimum)} ${unit} in ${formatShortDuration(spanMs)}`
 }
 
 /**

@@ -80,7 +80,7 @@ test('a node that dies after the start has one event too', t => {
 })
 
 describe('a crash loop after an update', () => {
-  const countFailures = seen => Number(/\((\d+) times\)$/.exec(textsOf(seen)[0])?.[1])
+  const countFailures = seen => Number(/\((\d+)\+? times\)$/.exec(textsOf(seen)[0])?.[1])
 
   test('is one row of the overview, before and after the start, and the update follows it', t => {
     const seen = new Onlookers(t, deploy(createSwarm(), 'app:2')).pass(1)

@@ -50,7 +50,14 @@ function answer(app, event) {
 }
 
 const send = (app, ...lines) =>
-  answer(app, { kind: 'fetched', value: createLogTail(lines, '', requestsOf(app).at(-1).known) })
+  answer(app, {
+    kind: 'fetched',
+    value: createLogTail(
+      lines.map(text => ({ time: '', text })),
+      '',
+      requestsOf(app).at(-1).known,
+    ),
+  })
 const refuse = app =>
   answer(app, { kind: 'fetch-failed', problem: { kind: 'http', status: 403, message: 'Forbidden' } })
 
@@ -60,10 +67,13 @@ function readFor(app, seconds, reading) {
 }
 
 describe('the line of a crash', () => {
-  test('has the exit code until the log arrives, and then its last error', () => {
+  test('has the exit code until the log arrives, and then also its error, marked as a line of the log', () => {
     const app = open(loopsOf(['api']))
     assert.match(problems(app), /keeps crashing: exit code 1$/m)
-    assert.match(problems(send(app, 'error: earlier', FATAL, 'bye')), /keeps crashing: FATAL: REGION is not set$/m)
+    assert.match(
+      problems(send(app, 'error: earlier', FATAL, 'bye')),
+      /keeps crashing, exit code 1; log: FATAL: REGION is not set$/m,
+    )
   })
 
   test('keeps the exit code if no line has an error', () =>
@@ -71,7 +81,7 @@ describe('the line of a crash', () => {
 
   test('leaves out the time at the start of the error', () => {
     for (const time of ['2026-11-21 11:59:01.123 UTC', '2026-11-21T11:59:01Z', '[2026/11/21 11:59:01 +0100]'])
-      assert.match(problems(send(open(loopsOf(['api'])), `${time} ${FATAL}`)), /crashing: FATAL/)
+      assert.match(problems(send(open(loopsOf(['api'])), `${time} ${FATAL}`)), /log: FATAL/)
   })
 
   test('has only the message of a structured line', () => {
@@ -79,7 +89,7 @@ describe('the line of a crash', () => {
       '{"time":"2026-11-21T12:00:01Z","level":"error","msg":"can not start","error":"no region"}',
       'time="2026-11-21T12:00:01Z" level=fatal msg="can not start" err="no region"',
     ])
-      assert.match(problems(send(open(loopsOf(['api'])), line)), /crashing: can not start: no region$/m)
+      assert.match(problems(send(open(loopsOf(['api'])), line)), /log: can not start: no region$/m)
   })
 
   test('keeps a signal, and takes no count of 0 errors for an error', () => {
@@ -88,14 +98,14 @@ describe('the line of a crash', () => {
       [139, 143, 134, 128, 255].map(code => requested(endWith(code)).length),
       [0, 0, 1, 1, 1],
     )
-    assert.match(problems(send(endWith(1), FATAL, 'check: 0 errors')), /crashing: FATAL/)
+    assert.match(problems(send(endWith(1), FATAL, 'check: 0 errors')), /log: FATAL/)
   })
 
   test('says in a single row that Swarm does not restart the task', () => {
     const reading = loopsOf(['shop_a', 'shop_b', 'shop_c', 'shop_d'])
     const app = open({ ...reading, tasks: reading.tasks.filter(({ Status }) => Status.State === 'failed') })
     for (let count = 0; count < 4; count++) send(app, FATAL.repeat(3))
-    assert.equal(problems(app).match(/not restarted: FATAL/g).length, 4)
+    assert.equal(problems(app).match(/not restarted; log: FATAL/g).length, 4)
   })
 
   test('stays while requests hang, are refused or find nothing, until a newer log arrives', () => {
@@ -106,7 +116,7 @@ describe('the line of a crash', () => {
       assert.equal(frameOf((count % 2 === 0 ? refuse(app) : send(app)).state), before)
     }
     assert.equal(requested(app).length, 9)
-    assert.match(problems(send(readFor(app, 30, loopsOf(['api'], 12)), 'panic: other')), /crashing: panic: other$/m)
+    assert.match(problems(send(readFor(app, 30, loopsOf(['api'], 12)), 'panic: other')), /log: panic: other$/m)
   })
 
   test('does not quote another version, or another kind of end', () => {
@@ -124,7 +134,7 @@ describe('the line of a crash', () => {
     }
     const tasks = reading.tasks.map(task => ({ ...task, Spec: { ContainerSpec } }))
     const app = send(open({ ...reading, tasks }), 'error a-long-plain-value p@ss p%40ss the-second-line-of-it prod')
-    assert.match(problems(app), /crashing: error ••• ••• ••• ••• prod$/m)
+    assert.match(problems(app), /log:\serror ••• ••• ••• ••• prod$/m)
   })
 
   test('reaches neither a cast, the clipboard nor the past', () => {
@@ -162,8 +172,44 @@ describe('the error has at least 40 cells', () => {
       test(`for ${names.join(', ')} in ${size.columns ?? 80} columns`, () => {
         const app = open(loopsOf(names), size)
         for (const _ of names) send(app, error)
-        assert.equal(problems(app).split(error.slice(0, 40)).length - 1, names.length, problems(app))
+        const quotes = problems(app).match(/log:\s+FATAL:\s+[\d\s…]+9$/gm) ?? []
+        assert.equal(quotes.length, names.length, problems(app))
+        for (const quote of quotes) assert.ok(quote.replace(/^log:\s+|\n\s*/g, '').length >= 40, problems(app))
       })
+})
+
+describe('in a single row', () => {
+  function show(line, columns) {
+    const app = open(loopsOf([...'abcd']), { columns })
+    for (let count = 0; count < 4; count++) send(app, line)
+    return readRows(frameOf(app.state), 'Problems')[0].replace(/^.*?s\+? +/, '')
+  }
+  const error = length => `FATAL: ${'x'.repeat(length - 'FATAL: '.length)}`
+
+  test('the exit code stays if the quote is whole, or has 40 cells', () => {
+    assert.equal(show(error(26), 80), `keeps crashing, exit code 1; log: ${error(26)}`)
+    assert.equal(show(error(27), 80), `keeps crashing; log: ${error(27)}`)
+    assert.match(show(error(99), 95), /^keeps crashing, exit code 1; log: [^…]{10}…x{30}$/)
+    assert.match(show(error(99), 94), /^keeps crashing; log: /)
+  })
+
+  test('the mark stays in a narrow terminal', () => assert.match(show(error(99), 60), /^log: FATAL: x+…x+$/))
+
+  test('a long quote is shortened in its middle, and keeps its reason', () => {
+    const server = 'connection to server at "db" (10.0.3.68), port 5432 failed'
+    for (const [line, quote] of [
+      [`error: ${server}: Connection refused`, 'log: error: conne…port 5432 failed: Connection refused'],
+      [
+        `error: ${server}: FATAL: password authentication failed for user "app"`,
+        'log: error: conne…password authentication failed for …',
+      ],
+      [
+        `[emerg] host not found in upstream "api" in /etc/nginx/nginx.conf:2`,
+        'log: [emerg] host not found in upstream…x/nginx.conf:2',
+      ],
+    ])
+      assert.equal(show(line, 120), quote)
+  })
 })
 
 describe('a log is requested', () => {

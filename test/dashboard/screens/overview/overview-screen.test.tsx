@@ -248,7 +248,7 @@ describe('the problems', () => {
       apiTask({ service: 'api', slot: 1, node: 'w1', ...fields }),
     )
     const app = focusProblems(appWith({ ...wellReading, services: [apiService({ name: 'api' })], tasks }))
-    assert.match(frameOf(app.state), /api.* runs again after: exit code 7/)
+    assert.match(frameOf(app.state), /api.* runs again after a failure: exit code 7/)
     app.press('enter')
     assert.match(frameOf(app.state), /Crashed.*\n.*api\.1 is running on w1.*\n.*Exit code 7, once on w1, 9 s ago/)
   })

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { redactState } from '../../../../source/demo/redact-state.ts'
+import { maskUserSecrets, redactState } from '../../../../source/demo/redact-state.ts'
 import { Onlookers } from '../../../helpers/dashboard/onlookers.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
@@ -75,6 +75,38 @@ test('after an automatic rollback, the page has what the update tried, without a
     assert.match(one.screen(), /rolled back from api:2: exit code 1/)
     assert.doesNotMatch(frameOf(redactState(one.app.press('w').state)), /planted/)
   }
+})
+
+describe('v on the why page', () => {
+  const deploy = (context, options) => {
+    const seen = change(start(context, options), container({ Env: ['DB_PORT=5432'] }), 30)
+    return change(seen, container({ Image: 'api:2', Env: ['DB_PORT=5423'] }), 24)
+  }
+
+  for (const [name, options] of [
+    ['the last change', {}],
+    ['an update that was rolled back', { update: { FailureAction: 'rollback' } }],
+  ])
+    test(`reveals the values of ${name}, but not to a cast or the clipboard`, context => {
+      const seen = deploy(context, options)
+      seen.app.happen({ kind: 'resized', columns: 80, rows: 24 })
+      assert.match(seen.screen('w'), /changes\W+•••.*v reveal/s)
+      assert.doesNotMatch(seen.screen('w', 'v', 'v'), /5423/)
+      assert.doesNotMatch(seen.screen('w', 'v', 'esc', 'w'), /5423/)
+      const app = seen.app.press('w', 'v', 'home')
+      assert.match(frameOf(app.state), /DB_PORT\W+5432\W+5423.*v mask/s)
+      assert.doesNotMatch(frameOf(redactState(maskUserSecrets(app.state))), /5423/)
+      for (let row = 0; row < 8; row++) app.press('c', 'down')
+      const copies = app.effects.flatMap(({ kind, text }) => (kind === 'copy' ? text : [])).join()
+      assert.match(copies, /DB_PORT changes/)
+      assert.doesNotMatch(copies, /5423/)
+    })
+
+  test('is not in the key bar if no value is masked, and names the key for the log', context => {
+    const seen = change(start(context), container({ Image: 'api:2' }))
+    assert.doesNotMatch(seen.screen('w'), /v reveal/)
+    assert.match(seen.screen('w', 'v'), /No changed value is masked here\. l shows the whole log/)
+  })
 })
 
 test('a scale after an automatic rollback does not present the way back as a deploy', context => {

@@ -17,7 +17,7 @@ const DEPLOY = { at: '5s', image: { api: 'shop/api:2' } }
 const INCIDENTS = {
   'a crash after an update': {
     image: CRASH,
-    line: 'update paused; keeps crashing: FATAL: REGION is not set',
+    line: 'update paused; keeps crashing, exit code 1; log: FATAL: REGION is not set',
     page: /^problem . Keeps crashing, and the update is paused Exit code 1, .* log reading the settings FATAL: REGION is not set changed \d+ s ago: image api 1 → 2 › fix ▸ Roll back/,
   },
   'a failed health check': {
@@ -46,7 +46,7 @@ const INCIDENTS = {
   'an automatic rollback': {
     image: CRASH,
     service: { update: { 'on-failure': 'rollback' } },
-    line: 'rolled back from api:2: FATAL: REGION is not set',
+    line: 'rolled back from api:2, exit code 1; log: FATAL: REGION is not set',
     page: /The update was rolled back .* FATAL: REGION is not set changed \d+ s ago, and rolled back: image api 1 → 2/,
   },
 }

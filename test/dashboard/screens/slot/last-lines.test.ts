@@ -59,7 +59,14 @@ function lastRequest({ effects }: App) {
 }
 
 const send = (app: App, lines: readonly string[], missingLogs = ''): App =>
-  app.happen({ kind: 'fetched', ...lastRequest(app), value: createLogTail(lines, missingLogs) })
+  app.happen({
+    kind: 'fetched',
+    ...lastRequest(app),
+    value: createLogTail(
+      lines.map(text => ({ time: '', text })),
+      missingLogs,
+    ),
+  })
 
 const refuse = (app: App, problem: EngineProblem): App =>
   app.happen({ kind: 'fetch-failed', ...lastRequest(app), problem })

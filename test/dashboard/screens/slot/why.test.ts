@@ -5,7 +5,15 @@ import { textOfFact } from '../../../../source/dashboard/components/facts/fact.t
 import { slotFacts } from '../../../../source/dashboard/screens/slot/why.ts'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiService, apiTask, serviceIdOf } from '../../../helpers/builders/api.ts'
+import {
+  apiInfo,
+  apiManager,
+  apiNode,
+  apiService,
+  apiTask,
+  serviceIdOf,
+  timeAgo,
+} from '../../../helpers/builders/api.ts'
 import { resourcesWith } from '../../../helpers/builders/resource.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { listFactLines } from '../../../helpers/rendering/fact-lines.ts'
@@ -88,7 +96,7 @@ describe('a slot whose tasks keep exiting without an error', () => {
   test('shows how often they exited, and that the next one is starting', () => {
     assert.deepEqual(explainSlot(slot), [
       'problem: ✗ Keeps exiting',
-      ': Exit code 0, 3 times in 24 s on m1, w1',
+      ': Exit code 0, 3+ times in 24 s on m1, w1',
       'fix: Fix the cause, then deploy again if needed',
       'next: New attempt: starting for 2 s',
       'timing: Last failed 5 s ago, about every 12 s',
@@ -201,7 +209,7 @@ describe('a slot that fails', () => {
     const waits = { id: 'waits', node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: 2 * SECOND_MS }
     assert.deepEqual(explainSlot({ tasks: [waits, ...[0, 1, 2, 3].map(index => crash(index))] }), [
       'problem: ✗ Keeps crashing',
-      ': Exit code 137, 4 times in 36 s on m1, w1',
+      ': Exit code 137, 4+ times in 36 s on m1, w1',
       'cause: It has no memory limit, so w1 ran out of memory, or a program killed it',
       "fix: On w1, check that it ran out of memory: docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
       'next: Swarm tries again in 3 s',
@@ -352,4 +360,23 @@ test('a new task without a suitable node is explained while the old one still ru
     ': api.1 is running on w1',
   ])
   assert.match(lines.join('\n'), /^may fit: m1.*\nunsuitable: w1: already has 1 replica, the limit per node/m)
+})
+
+describe('the time until Swarm marks a silent node as down', () => {
+  function explainNext(heartbeatSeconds, silentSeconds) {
+    const Cluster = { ID: 'cluster', Spec: { Dispatcher: { HeartbeatPeriod: heartbeatSeconds * 1e9 } } }
+    const silent = { ...apiNode({ name: 'w1', state: 'unknown' }), UpdatedAt: timeAgo(silentSeconds * SECOND_MS) }
+    const more = { info: apiInfo({ Swarm: { Cluster } }), nodes: [nodes[0], silent] }
+    return explainSlot({ tasks: [{ node: 'w1' }], more }).find(line => line.startsWith('next:'))
+  }
+
+  test('follows the heartbeat', () => {
+    assert.match(explainNext(5, 10), /as down, usually within 30 s$/)
+    assert.match(explainNext(20, 108), /as down, usually within 2 min$/)
+  })
+
+  test('is left out if it is unknown or over', () => {
+    assert.match(explainNext(0, 0), /as down$/)
+    assert.match(explainNext(5, 40), /as down$/)
+  })
 })

@@ -86,7 +86,7 @@ test('repeated failures with the same error are counted, with the last node and 
   const history = [failed(10 * SECOND_MS, 137, { node: 'w2' }), failed(MINUTE_MS, 137), failed(2 * MINUTE_MS, 137)]
   assert.equal(
     explain(waiting, ...history, failed(3 * MINUTE_MS, 1), failed(4 * MINUTE_MS, 137)),
-    'Failed 4 times in 4 min: task: non-zero exit (137), killed (SIGKILL), often out of memory (last on w2)',
+    'Failed 4+ times in 4 min: task: non-zero exit (137), killed (SIGKILL), often out of memory (last on w2)',
   )
 })
 

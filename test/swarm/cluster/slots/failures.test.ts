@@ -5,10 +5,11 @@ import { normaliseError } from '../../../../source/swarm/cluster/slots/failure-s
 import { formatFailureTiming, groupFailures } from '../../../../source/swarm/cluster/slots/failures.ts'
 import { formatFailureReason } from '../../../../source/swarm/cluster/slots/task-end.ts'
 import type { Task } from '../../../../source/swarm/snapshot/task.ts'
-import { apiTask, NOW } from '../../../helpers/builders/api.ts'
+import { apiService, apiTask, NOW } from '../../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../../helpers/builders/cluster.ts'
 
-const cluster = clusterOf(wellReading)
+const cluster = clusterOf({ ...wellReading, services: [apiService({ name: 'api' })] })
+const groupSlot = tasks => groupFailures([tasks], cluster.services[0].service, cluster)
 
 /** A task in slot 1 that failed `agoMs` ago, after running for two seconds. */
 function failure(agoMs: number, overrides: Partial<Parameters<typeof apiTask>[0]> = {}): Task {
@@ -31,7 +32,7 @@ function failure(agoMs: number, overrides: Partial<Parameters<typeof apiTask>[0]
 
 test('equal errors form one group with their count, nodes, times, interval and runtime', () => {
   const tasks = [0, 1, 2, 3].map(times => failure(times * 40 * SECOND_MS, { node: times % 2 === 0 ? 'w2' : 'w1' }))
-  assert.deepEqual(groupFailures(tasks, cluster), [
+  assert.deepEqual(groupSlot(tasks), [
     {
       key: 'service-api failed 137 task: non-zero exit (137)',
       state: 'failed',
@@ -39,6 +40,7 @@ test('equal errors form one group with their count, nodes, times, interval and r
       exitCode: 137,
       lostWith: null,
       count: 4,
+      isMinimum: true,
       nodes: ['w1', 'w2'],
       images: ['api:1'],
       firstAt: NOW - 2 * MINUTE_MS,
@@ -57,7 +59,7 @@ test('different exit codes, errors and states form different groups, the latest 
     failure(3 * MINUTE_MS, { state: 'running' }),
   ]
   assert.deepEqual(
-    groupFailures(tasks, cluster).map(({ state, exitCode, count }) => [state, exitCode, count]),
+    groupSlot(tasks).map(({ state, exitCode, count }) => [state, exitCode, count]),
     [
       ['rejected', 137, 1],
       ['failed', 137, 1],
@@ -67,12 +69,12 @@ test('different exit codes, errors and states form different groups, the latest 
 })
 
 test('a single failure has no interval, and a task without an observed start has no runtime', () => {
-  const [group] = groupFailures([{ ...failure(0), sighting: { ...failure(0).sighting, earlier: null } }], cluster)
+  const [group] = groupSlot([{ ...failure(0), sighting: { ...failure(0).sighting, earlier: null } }])
   assert.deepEqual([group?.typicalIntervalMs, group?.typicalRuntimeMs], [null, null])
 })
 
 test('tasks that fail at the same time have no interval', () => {
-  const [group] = groupFailures([failure(0), failure(0), failure(0), failure(MINUTE_MS)], cluster)
+  const [group] = groupSlot([failure(0), failure(0), failure(0), failure(MINUTE_MS)])
   assert.ok(group)
   assert.equal(formatFailureTiming(group), 'after running for 2 s')
 })
@@ -116,7 +118,7 @@ test('a reason contains the meaning of the exit code, and the code itself if the
 test('old crashes do not hide the pace of a present loop, and two failures have no pace', () => {
   const timing = (...seconds) => {
     const tasks = seconds.map(ago => failure(ago * SECOND_MS))
-    return formatFailureTiming(groupFailures(tasks, cluster)[0]).match(/about every [^,]*/)?.[0] ?? ''
+    return formatFailureTiming(groupSlot(tasks)[0]).match(/about every [^,]*/)?.[0] ?? ''
   }
   assert.equal(timing(1, 7, 1447), 'about every 6 s')
   assert.equal(timing(1, 7, 13, 1447, 3000, 6000), 'about every 6 s')
