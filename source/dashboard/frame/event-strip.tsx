@@ -76,14 +76,8 @@ function orEarlierEvent(rows: readonly Row[], state: State): readonly Row[] {
   if (rows.length > 0 || state.swarm.reading === null || findEventList(state) !== null) return rows
   const [newest] = listEventRows(state)
   if (newest === undefined || displayNow(state) - newest.at >= HOUR_MS) return [[span(NO_EVENTS, QUIET)]]
-  return [
-    [
-      span(
-        `${formatEventTime(newest, state)} ${formatEvent(shortenEarlierError(state, markShortCount(state, newest)), state)}`,
-        QUIET,
-      ),
-    ],
-  ]
+  const event = shortenEarlierError(state, markShortCount(state, newest))
+  return [[span(`${formatEventTime(newest, state)} ${formatEvent(event, state)}`, QUIET)]]
 }
 
 function reminderRows(state: State): readonly Row[] {

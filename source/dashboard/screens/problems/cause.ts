@@ -8,7 +8,7 @@ export type Cause = {
   /** `null` if it is unknown. */
   readonly age: Age | null
   readonly failure?: FailureText | undefined
-  /** What the why page guesses beyond the text, as sentences. */
+  /** The further guesses of the why page, as sentences. */
   readonly guess?: string | undefined
 }
 
@@ -16,7 +16,7 @@ export type Cause = {
 export type FailureText = {
   /** The other causes of the problem: `update paused`. */
   readonly others?: string
-  /** What has happened: `keeps crashing`. May be `''`. */
+  /** The state before the reason: `keeps crashing`. May be `''`. */
   readonly lead: string
   /** The part of the lead without which the reason would mislead: `rolled back`. May be `''`. */
   readonly shortLead: string
