@@ -84,6 +84,10 @@ export type ServiceShortage = {
   readonly belowTargetMs: number
   /** The part of `belowTargetMs` in which a server had no running slot. */
   readonly noneRunningMs: number
+  /** A time without data hides a part of `belowTargetMs`. */
+  readonly isBelowTargetMinimum: boolean
+  /** The same for `noneRunningMs`, or the span ends while only tasks on silent nodes may run. */
+  readonly isNoneRunningMinimum: boolean
   /** The periods below target, oldest first. */
   readonly periods: readonly TimeSpan[]
   readonly outages: readonly ServiceOutage[]

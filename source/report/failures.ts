@@ -38,8 +38,8 @@ export function trackFailures() {
     add(diff: ClusterDiff, reading: TrackedReading): void {
       const { at } = reading
       for (const { task, previous, service } of reading.readAt === null ? [] : findNewFailures(diff)) {
-        const failedAt = dateFailure(reading.observe(task), service).at
-        const failure = createFailure(task, failedAt, diff.after, reading)
+        const { at: failedAt, lostWith = task.lostWith } = dateFailure(reading.observe(task), service)
+        const failure = createFailure({ ...task, lostWith }, failedAt, diff.after, reading)
         failures.push(failure)
         const successor = previous === null ? null : findRunningSuccessor(failure, diff.before)
         if (successor === null) addOpenFailure(open, failure)

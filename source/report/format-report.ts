@@ -13,8 +13,8 @@ import { formatEvents } from './events.ts'
 import { type ReportFacts, type ServiceShortage, totalDurationMs } from './facts.ts'
 import { formatFailures } from './failures.ts'
 import { formatProblemObject, formatRecordedProblems } from './format-problems.ts'
-import { codeSpan, createTimeFormat, type TimeFormat } from './markdown.ts'
-import { formatShortages } from './shortages.ts'
+import { formatShortages } from './format-shortages.ts'
+import { codeSpan, createTimeFormat, formatLowerBound, type TimeFormat } from './markdown.ts'
 
 /**
  * Formats the report as Markdown. Equal facts in the same time zone give the same text. Text from the swarm is in code
@@ -82,7 +82,11 @@ function formatVerdict(facts: ReportFacts): string {
   const failureCount = crashes.reduce((sum, { count }) => sum + count, 0)
   const causeCount = new Set(crashes.map(formatFailureReason)).size
   const leaderChanges = countLeaderChanges(changes)
-  const downNodes = new Set(changes.flatMap(({ event }) => (isNodeDownEvent(event) ? [codeSpan(event.node)] : [])))
+  const losses = failureEpisodes.filter(
+    ({ lostWith, state, firstAt }) => lostWith === 'node' && state !== 'orphaned' && firstAt >= facts.span.from,
+  )
+  const markedDown = changes.flatMap(({ event }) => (isNodeDownEvent(event) ? event.node : []))
+  const downNodes = new Set([...markedDown, ...losses.flatMap(({ nodes }) => nodes)].map(codeSpan))
   const restarts = failureEpisodes.filter(({ lostWith }) => lostWith === 'engine')
   const restarted = new Set(restarts.flatMap(({ nodes }) => nodes.map(codeSpan)))
   const notUpdated = new Set(updates.filter(hasUpdateFailed).map(({ service }) => codeSpan(service)))
@@ -114,8 +118,9 @@ function formatBelowTarget(belowTarget: readonly ServiceShortage[], serviceCount
   const [longest, ...others] = belowTarget.toSorted((one, other) => other.belowTargetMs - one.belowTargetMs)
   if (longest === undefined) return ''
   const name = codeSpan(longest.name)
-  if (others.length === 0) return `${name} was below target for ${formatRoundedDuration(longest.belowTargetMs)}`
-  return `${belowTarget.length} of ${formatCount(serviceCount, 'service')} were below target, ${name} the longest: ${formatRoundedDuration(longest.belowTargetMs)}`
+  const duration = formatLowerBound(longest.belowTargetMs, longest.isBelowTargetMinimum)
+  if (others.length === 0) return `${name} was below target for ${duration}`
+  return `${belowTarget.length} of ${formatCount(serviceCount, 'service')} were below target, ${name} the longest: ${duration}`
 }
 
 /** Formats when the swarm answered and when it did not. Left out if it answered all the time. */

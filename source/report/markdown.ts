@@ -1,3 +1,4 @@
+import { formatRoundedDuration } from '../basics/durations.ts'
 import type { TimeSpan } from '../dashboard/features/history/replay/visibility.ts'
 import {
   formatClockTime,
@@ -87,3 +88,7 @@ export function foldEqual<Line extends { readonly text: string }>(
     return equal[0] === line ? [[line, ...equal.slice(1)]] : []
   })
 }
+
+/** `at least 2 min` for a time that may have been longer. */
+export const formatLowerBound = (ms: number, isMinimum: boolean): string =>
+  `${isMinimum ? 'at least ' : ''}${formatRoundedDuration(ms)}`

@@ -1,7 +1,4 @@
-import { formatRoundedDuration } from '../basics/durations.ts'
 import { memoize } from '../basics/memoize.ts'
-import { listNames } from '../basics/name-lists.ts'
-import { compareNaturally } from '../basics/text.ts'
 import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
 import { hasServiceRun } from '../swarm/cluster/placement/replacement.ts'
@@ -14,21 +11,12 @@ import { rateShortage } from '../swarm/doctor/finding.ts'
 import { mayHaveEndedWithEngine } from '../swarm/life/outcome.ts'
 import { findLossTime } from '../swarm/life/task-life.ts'
 import { MISSED_HEARTBEATS_MS } from '../swarm/life/task-times.ts'
-import { isLive } from '../swarm/rules/task-states.ts'
+import { isLive, isTerminal } from '../swarm/rules/task-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
-import { formatMarkdownTable } from '../text/tables.ts'
 import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
-import {
-  intersectPeriods,
-  measureSpans,
-  type ReportFacts,
-  type ServiceShortage,
-  type TrackedReading,
-  totalDurationMs,
-} from './facts.ts'
+import { intersectPeriods, measureSpans, type ServiceShortage, type TrackedReading } from './facts.ts'
 import type { ClusterDiff } from './incremental-cluster.ts'
-import { codeSpan, type TimeFormat, tableCodeSpan } from './markdown.ts'
 
 /**
  * Measures how long services are below target. A reading is valid until the next one. Time in which the swarm did not
@@ -43,12 +31,13 @@ export function trackShortages() {
         const { id, name } = entry.service
         const hasRun = reading.readAt === null && hasServiceRun(entry)
         const reached = hasRun ? entry.desired : 0
-        const history = histories.getOrInsert(id, { name, reached, current: null, all: [] })
+        const history = histories.getOrInsert(id, { name, reached, current: null, all: [], doubtful: [] })
         history.name = name
         history.reached = Math.min(entry.desired, Math.max(history.reached, entry.running))
         const isShort = entry.isBelowTarget && (entry.running < history.reached || hasFailedStart(entry, after))
         if (isShort) continueShortage(history, entry, diff, reading)
         else endShortage(history, reading.at)
+        settleDoubts(history, entry, reading)
       }
       for (const { service: previous } of before.services) {
         const history = histories.get(previous.id)
@@ -70,6 +59,8 @@ type ShortageHistory = {
   /** The last of `all`; `null` if the service is not below target, or was removed. */
   current: Shortage | null
   readonly all: Shortage[]
+  /** Those of `all` that have `unreportedIds`. */
+  doubtful: readonly Shortage[]
 }
 
 /** A period in which a service was below target, either with or without a running slot. */
@@ -80,7 +71,9 @@ type Shortage = {
   /** How long no task was known to run before that, because a node did not report. */
   readonly unreportedMs: number
   to: number
-  readonly hasNoneRunning: boolean
+  hasNoneRunning: boolean
+  /** The only tasks that may have run, if their nodes did not report. Empty once their fate is known. */
+  unreportedIds: readonly string[]
   /** When the most slots were missing. Unreported ones may have run, and do not count. */
   worst: Pick<ClusterService, 'running' | 'desired'> & { readonly at: number; readonly missing: number }
   /** The task whose end began the shortage; `undefined` if Swarm has deleted it. */
@@ -115,10 +108,12 @@ function continueShortage(
   const { service, slots, running, unreported, desired } = entry
   const hasNoneRunning = rateShortage(entry) === 'critical'
   const counts = { running, desired, missing: desired - running - unreported }
-  if (history.current?.hasNoneRunning !== hasNoneRunning) {
+  const isDoubtful = running === 0 && unreported > 0 && !hasNoneRunning
+  if (history.current?.hasNoneRunning !== hasNoneRunning || isDoubtful !== isInDoubt(history.current)) {
     const start = findLastEnd(entry, diff, reading)
     const last = history.all.at(-1)
-    const from = Math.max(start.at, (last === history.current ? last?.from : last?.to) ?? 0)
+    const hasRecovered = running > 0 && history.current?.worst.running === 0
+    const from = hasRecovered ? reading.at : Math.max(start.at, (last === history.current ? last?.from : last?.to) ?? 0)
     const unreportedMs = history.current?.worst.running === 0 ? from - history.current.from : 0
     endShortage(history, from)
     const worst = { ...counts, at: from }
@@ -128,6 +123,7 @@ function continueShortage(
       unreportedMs,
       to: NOT_ENDED,
       hasNoneRunning,
+      unreportedIds: isDoubtful ? listClaimedTasks(entry) : [],
       worst,
       task: start.task,
       notBefore: start.task && isDatedInTime(start.task) ? start.task.stateAt + reading.clockOffsetMs : 0,
@@ -136,6 +132,7 @@ function continueShortage(
       fault: '',
     }
     history.all.push(history.current)
+    if (isDoubtful) history.doubtful = [...history.doubtful, history.current]
   } else if (hasNewTask(entry, diff)) history.current.replacedAt.push(reading.at)
   const { current } = history
   if (current.from === current.seenAt && isLeftOnDownNode(current.task, entry, diff.after))
@@ -143,6 +140,30 @@ function continueShortage(
   if (counts.missing > current.worst.missing) current.worst = { ...counts, at: reading.at }
   current.origin ||= explainEnd(current.task, service, diff.after)
   current.fault ||= formatShortageCause({ service, slots: slots.filter(hasFault) }, diff.after)
+}
+
+const isInDoubt = ({ unreportedIds }: Shortage): boolean => unreportedIds.length > 0
+
+/** The tasks that Swarm lists as running, whether their nodes report or not. */
+const listClaimedTasks = ({ slots }: ClusterService): readonly string[] =>
+  slots.flatMap(({ tasks }) => tasks.flatMap(task => (isClaimed(task) ? task.id : [])))
+
+const isClaimed = ({ state, desired }: Task): boolean => state === 'running' && isLive(desired)
+
+/** A time in which only unreported tasks may have run was an outage, if all of them turn out to be lost before it. */
+function settleDoubts(history: ShortageHistory, entry: ClusterService, reading: TrackedReading): void {
+  if (history.doubtful.length === 0) return
+  const claimed = new Set(listClaimedTasks(entry))
+  const taskById = new Map(entry.slots.flatMap(({ tasks }) => tasks.map(task => [task.id, task])))
+  const findLostAt = (task: Task | undefined): number =>
+    ((task && findLossTime(reading.observe(task), entry.service)) ?? NOT_ENDED) + reading.clockOffsetMs
+  for (const shortage of history.doubtful) {
+    const { open = [], ended = [] } = Object.groupBy(shortage.unreportedIds, id => (claimed.has(id) ? 'open' : 'ended'))
+    const areLost = ended.every(id => findLostAt(taskById.get(id)) <= shortage.seenAt)
+    shortage.unreportedIds = areLost ? open : []
+    shortage.hasNoneRunning = areLost && open.length === 0
+  }
+  history.doubtful = history.doubtful.filter(isInDoubt)
 }
 
 function hasNewTask({ service, slots }: ClusterService, { before }: ClusterDiff): boolean {
@@ -173,14 +194,14 @@ function findLastEnd(
   const down = new Map(slots.flatMap(({ key, isRunning, tasks }) => (isRunning ? [] : [[key, tasks] as const])))
   const earlier = previous?.slots.filter(({ key }) => down.has(key)).flatMap(({ tasks }) => tasks) ?? []
   const earliest = previous?.unreported ? 0 : (readAt ?? at) - MISSED_HEARTBEATS_MS
-  const wasRunning = new Set(
-    earlier.flatMap(({ id, state, desired }) => (state === 'running' && isLive(desired) ? id : [])),
-  )
+  const wasRunning = new Set(earlier.filter(isClaimed).map(({ id }) => id))
   const ends = [...down.values()]
     .flatMap(tasks => tasks.filter(({ id }) => wasRunning.has(id)))
     .map(task => {
-      const lostAt = (findLossTime(observe(task), service) ?? NOT_ENDED) + clockOffsetMs
-      return { task, at: Math.min(at, Math.max(earliest, lostAt)) }
+      const observed = observe(task)
+      const lostAt = (findLossTime(observed, service) ?? NOT_ENDED) + clockOffsetMs
+      const isLateReport = isTerminal(task.state) && Boolean(observed.nodeLostAt)
+      return { task, at: Math.min(at, Math.max(isLateReport ? 0 : earliest, lostAt)) }
     })
   return ends.reduce((one, other) => (other.at > one.at ? other : one), ends[0] ?? { at })
 }
@@ -200,11 +221,12 @@ function endShortage(history: ShortageHistory, at: number): void {
 
 function sumUpShortages(
   id: string,
-  { name, all }: ShortageHistory,
+  { name, all: parts }: ShortageHistory,
   span: TimeSpan,
   seen: readonly VisibilityPeriod[],
   gaps: readonly DataGap[],
 ): ServiceShortage {
+  const all = joinOutages(parts)
   const periods: TimeSpan[] = []
   let [belowTargetMs, noneRunningMs] = [0, 0]
   for (const { from, to, hasNoneRunning } of intersectPeriods(all, seen)) {
@@ -215,6 +237,7 @@ function sumUpShortages(
     else periods.push({ from, to })
   }
   const lengthOf = memoize((shortage: Shortage) => measureSpans(intersectPeriods([shortage], seen)))
+  const touchesGap = ({ from, to }: TimeSpan): boolean => gaps.some(gap => gap.from <= to && from <= gap.to)
   const [worst] = all.toSorted(
     (one, other) =>
       Number(other.hasNoneRunning) - Number(one.hasNoneRunning) ||
@@ -226,6 +249,10 @@ function sumUpShortages(
     name,
     belowTargetMs,
     noneRunningMs,
+    isBelowTargetMinimum: all.some(touchesGap),
+    isNoneRunningMinimum: all.some(one =>
+      one.hasNoneRunning ? touchesGap(one) : isInDoubt(one) && one.to === NOT_ENDED,
+    ),
     periods,
     outages: all
       .filter(({ hasNoneRunning }) => hasNoneRunning)
@@ -244,8 +271,20 @@ function sumUpShortages(
       }),
     worst:
       belowTargetMs === 0 || worst === undefined ? null : { ...worst.worst, at: Math.max(worst.worst.at, span.from) },
-    causes: [...new Set(all.map(({ fault, origin }) => fault || origin).filter(Boolean))],
+    causes: [...new Set(parts.map(({ fault, origin }) => fault || origin).filter(Boolean))],
   }
+}
+
+/** Joins an outage with the time before it, if that has turned out to be one too. */
+function joinOutages(shortages: readonly Shortage[]): readonly Shortage[] {
+  const joined: Shortage[] = []
+  for (const next of shortages) {
+    const last = joined.at(-1)
+    if (!last?.hasNoneRunning || !next.hasNoneRunning || last.to !== next.from) joined.push(next)
+    else if (last.from === last.to) joined[joined.length - 1] = next
+    else joined[joined.length - 1] = { ...last, to: next.to, replacedAt: [...last.replacedAt, ...next.replacedAt] }
+  }
+  return joined
 }
 
 /** An engine that has restarted reports its dead tasks only some seconds after the swarm answers again. */
@@ -254,57 +293,3 @@ function measureUnseenMs({ from, seenAt, unreportedMs, task, notBefore }: Shorta
   const gapStart = findDataGap(gaps, from, delayMs + unreportedMs)?.from ?? from
   return Math.max(delayMs, from - Math.max(gapStart, notBefore))
 }
-
-/** Formats a table of the services below target, the longest time first, and the causes. */
-export function formatShortages({ services, visibilityPeriods }: ReportFacts, time: TimeFormat): readonly string[] {
-  const belowTarget = services
-    .filter(({ belowTargetMs }) => belowTargetMs > 0)
-    .toSorted((one, other) => other.belowTargetMs - one.belowTargetMs || compareNaturally(one.name, other.name))
-  if (belowTarget.length === 0) return []
-  const shown = belowTarget.slice(0, MAX_SERVICES)
-  const causes = shown.flatMap(formatCauses)
-  const wasAlwaysSeen = visibilityPeriods.every(({ visibility }) => visibility === 'seen')
-  return [
-    '## Services below target',
-    '',
-    ...formatMarkdownTable(
-      ['Service', 'Total', 'None running', 'Times', 'Longest', 'Worst'],
-      shown.map(service => formatRow(service, time)),
-      new Set(['Total', 'None running', 'Times', 'Longest']),
-    ),
-    '',
-    ...(belowTarget.length > shown.length
-      ? [`And ${belowTarget.length - shown.length} more for a shorter time.`, '']
-      : []),
-    ...(wasAlwaysSeen
-      ? []
-      : [
-          `This counts only the ${formatRoundedDuration(totalDurationMs(visibilityPeriods, 'seen'))} in which the swarm answered.`,
-          '',
-        ]),
-    ...(causes.length === 0 ? [] : ['Causes:', '', ...causes]),
-  ]
-}
-
-const MAX_SERVICES = 100
-
-function formatRow(
-  { name, belowTargetMs, noneRunningMs, periods, worst }: ServiceShortage,
-  time: TimeFormat,
-): readonly string[] {
-  const longestMs = periods.reduce((longest, { from, to }) => Math.max(longest, to - from), 0)
-  return [
-    tableCodeSpan(name),
-    formatRoundedDuration(belowTargetMs),
-    noneRunningMs === 0 ? '' : formatRoundedDuration(noneRunningMs),
-    String(periods.length),
-    periods.length === 1 ? '' : formatRoundedDuration(longestMs),
-    worst === null ? '' : `${worst.running} of ${worst.desired} at ${time.format(worst.at)}`,
-  ]
-}
-
-function formatCauses({ name, causes }: ServiceShortage): readonly string[] {
-  return causes.length === 0 ? [] : [`- ${codeSpan(name)}: ${listNames(causes.map(codeSpan), MAX_SHOWN_CAUSES)}`]
-}
-
-const MAX_SHOWN_CAUSES = 4

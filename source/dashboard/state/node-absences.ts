@@ -1,6 +1,7 @@
 import type { CopyOnWrite } from '../../basics/copy-on-write.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { isAwaitingFirstReport } from '../../swarm/cluster/engines/absent-node.ts'
+import { dateReportedEnd, MAX_REPORT_DELAY_MS } from '../../swarm/life/node-times.ts'
 import { hasEndedByItself, mayHaveEndedWithEngine } from '../../swarm/life/outcome.ts'
 import { MISSED_HEARTBEATS_MS } from '../../swarm/life/task-times.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
@@ -125,7 +126,7 @@ export function absentSince(absences: NodeAbsences, nodeId: string): number | nu
 export function findSilence(absences: NodeAbsences, task: Task): number | null {
   const { storedAt } = task.sighting
   const endsWithReport = ({ since, until }: Absence): boolean =>
-    task.createdAt < since && since <= storedAt && until !== null && storedAt <= until + REPORT_MS
+    task.createdAt < since && since <= storedAt && until !== null && hasEndedBeforeReturn(task, until)
   const last = hasEndedByItself(task) ? absences.get(task.nodeId)?.findLast(endsWithReport) : undefined
   return last?.since ?? absentSince(absences, task.nodeId)
 }
@@ -150,14 +151,20 @@ function wasLostIn({ kind, since, until }: Absence, task: Task): boolean {
     sighting.earlier?.state === 'running' && (sighting.releasedAt ?? Number.POSITIVE_INFINITY) < (until ?? 0)
   if (createdAt >= since) return kind === 'down' && ranMeanwhile
   if (isTerminal(state) && (!isEndSeen || sighting.storedAt < since)) return false
-  // A node reports the ends of its tasks just after its return.
-  const lastAt = until === null ? Number.POSITIVE_INFINITY : until + REPORT_MS
-  const hasEnded = isEndSeen && sighting.storedAt <= lastAt
+  const hasEnded = isEndSeen && (until === null || hasEndedBeforeReturn(task, until))
   // Swarm replaces the tasks of a node only when it is down. Before that, the node may still have them when it is back.
   if (hasEnded && (kind === 'down' || mayHaveEndedWithEngine(task))) return true
   // A node can be marked as down, and be back, between two readings.
   const mayHaveBeenDown = kind === 'down' || (until !== null && until - since >= MISSED_HEARTBEATS_MS)
-  return mayHaveBeenDown && sighting.releasedAt !== null && sighting.releasedAt <= (until ?? lastAt)
+  return mayHaveBeenDown && sighting.releasedAt !== null && sighting.releasedAt <= (until ?? Number.POSITIVE_INFINITY)
+}
+
+/** Swarm lists a dead task as running until its node reports. That can take long, so the node's own time counts too. */
+function hasEndedBeforeReturn(task: Task, returnedAt: number): boolean {
+  const { storedAt } = task.sighting
+  const endedAt = dateReportedEnd(task)
+  if (endedAt === null) return storedAt <= returnedAt + MAX_REPORT_DELAY_MS
+  return Math.min(endedAt, storedAt) <= returnedAt + REPORT_MS
 }
 
 /** With a low history limit, Swarm deletes a task as soon as its returning node reports the end. No reading shows that end. */
@@ -166,4 +173,5 @@ function wasDeletedIn({ since, until }: Absence, task: Task, removedAt: number |
   return wasRunning && removedAt !== null && (until === null || removedAt <= until + REPORT_MS)
 }
 
+/** A node usually finds and reports the ends of its tasks this soon after its return. */
 const REPORT_MS = 3_000

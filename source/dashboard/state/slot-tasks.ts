@@ -1,7 +1,7 @@
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { isSameList } from '../../basics/objects.ts'
 import type { Groups } from '../../basics/sorted-lists.ts'
-import type { ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { dateDeletedTasks } from '../../swarm/life/date-tasks.ts'
 import { findLives, type ObservedTask, type Period, type TaskLife } from '../../swarm/life/task-life.ts'
 import { mayHaveRun } from '../../swarm/life/task-times.ts'
@@ -26,14 +26,16 @@ const NONE: SlotTasks = []
  * By `Slot.key`, including slots that the service no longer has. The result is not cached by the history, because the
  * past keeps old histories, and would keep their results too.
  */
-export const observedTasksBySlot = (history: TaskHistory, entry: ClusterService): ReadonlyMap<string, SlotTasks> =>
+export const observedTasksBySlot = (history: TaskHistory, entry: SlotList): ReadonlyMap<string, SlotTasks> =>
   observeSlots(entry, history.services.get(entry.service.id)?.slots ?? NO_SLOTS, history.nodeAbsences)
+
+export type SlotList = { readonly service: Service; readonly slots: readonly Pick<Slot, 'key' | 'tasks'>[] }
 
 const NO_SLOTS: ReadonlyMap<string, SlotTasks> = new Map()
 
 /** An unchanged slot keeps its merged list, so that one failing slot does not outdate the long histories of the others. */
 const observeSlots = memoizeLast(
-  ({ service, slots }: ClusterService, deletedBySlot: ReadonlyMap<string, SlotTasks>, nodeAbsences: NodeAbsences) => {
+  ({ service, slots }: SlotList, deletedBySlot: ReadonlyMap<string, SlotTasks>, nodeAbsences: NodeAbsences) => {
     const observe = (task: Task) => withObservedHistory({ nodeAbsences }, task)
     const bySlot = new Map<string, SlotTasks>(slots.map(({ key, tasks }) => [key, tasks.map(observe)]))
     const merges = new Map<string, Merge>()

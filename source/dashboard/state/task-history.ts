@@ -8,7 +8,7 @@ import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { ObservedTask, Period } from '../../swarm/life/task-life.ts'
 import { createNodeNames, type Node } from '../../swarm/snapshot/node.ts'
-import type { ServiceMode } from '../../swarm/snapshot/service.ts'
+import type { Service, ServiceMode } from '../../swarm/snapshot/service.ts'
 import type { Sighting } from '../../swarm/snapshot/sighting.ts'
 import { followTask, type Task, withSighting } from '../../swarm/snapshot/task.ts'
 import { type TaskDifference, toTaskDifference } from '../../swarm/snapshot/task-difference.ts'
@@ -19,6 +19,8 @@ export type TaskHistory = {
   readonly clusterId: string
   /** The time of the first reading, by the swarm's clock. */
   readonly firstReadAt: number
+  /** The services as that reading showed them, by ID; `null` before it. Their earlier events outlast later changes. */
+  readonly firstServices: ReadonlyMap<string, Service> | null
   /** By service ID. */
   readonly services: ReadonlyMap<string, ServiceHistory>
   /**
@@ -48,6 +50,7 @@ type ServiceHistory = {
 export const NO_TASK_HISTORY: TaskHistory = {
   clusterId: '',
   firstReadAt: 0,
+  firstServices: null,
   services: new Map(),
   sightings: new Map(),
   taskCount: 0,
@@ -138,7 +141,8 @@ const updateNodeNames = memoizeLast(
 )
 
 /** The data of a reading that is needed in addition to its tasks. A `Cluster` has all of it. */
-export type ReadingContext = ServiceModes & {
+export type ReadingContext = {
+  readonly serviceById: ReadonlyMap<string, { readonly service: Service }>
   readonly snapshot: { readonly clusterId: string; readonly takenAt: number }
 }
 
@@ -159,12 +163,19 @@ export function addTaskDifference(
     copies = new CopyOnWrite(),
   }: { readonly limits?: TaskHistoryLimits; readonly copies?: CopyOnWrite } = {},
 ): TaskHistory {
-  const { clusterId, takenAt } = after.snapshot
-  if (history.clusterId !== clusterId) return { ...NO_TASK_HISTORY, clusterId, firstReadAt: takenAt }
-  if (before?.snapshot.clusterId !== clusterId) return history
-  const updated = applyDifference(history, differenceBetween(), { before, after, limits, copies })
+  const { clusterId } = after.snapshot
+  if (history.clusterId !== clusterId) return addFirstReading({ ...NO_TASK_HISTORY, clusterId }, after)
+  const known = history.firstServices === null ? addFirstReading(history, after) : history
+  if (before?.snapshot.clusterId !== clusterId) return known
+  const updated = applyDifference(known, differenceBetween(), { before, after, limits, copies })
   return enforceLimits(dropRemovedServices(updated, after), limits)
 }
+
+const addFirstReading = (history: TaskHistory, { snapshot, serviceById }: ReadingContext): TaskHistory => ({
+  ...history,
+  firstReadAt: snapshot.takenAt,
+  firstServices: new Map(Array.from(serviceById, ([id, { service }]) => [id, service])),
+})
 
 type DifferenceInput = {
   readonly before: ReadingContext
@@ -312,7 +323,7 @@ function removeReturnedTasks(
   return taskCount === known.taskCount ? known : { ...known, slots, taskCount }
 }
 
-/** Stores when services were removed, and deletes those removed long ago. */
+/** Stores when services were removed, and deletes those removed long ago. Events still lists those of the first reading. */
 function dropRemovedServices(
   history: TaskHistory,
   { serviceById, snapshot: { takenAt } }: ReadingContext,
@@ -320,7 +331,8 @@ function dropRemovedServices(
   let services: Map<string, ServiceHistory> | null = null
   for (const [id, known] of history.services) {
     const removedAt = serviceById.has(id) ? null : (known.removedAt ?? takenAt)
-    const isExpired = removedAt !== null && takenAt - removedAt > KEPT_AFTER_REMOVAL_MS
+    const isExpired =
+      removedAt !== null && takenAt - removedAt > KEPT_AFTER_REMOVAL_MS && !history.firstServices?.has(id)
     if (removedAt === known.removedAt && !isExpired) continue
     services ??= new Map(history.services)
     if (isExpired) services.delete(id)

@@ -211,8 +211,10 @@ function* updateServices(
 const mayWaitForRoom = ({ stopping, slots }: ClusterService): boolean =>
   stopping > 0 && slots.some(({ liveTask }) => liveTask?.state === 'pending')
 
-export const compareServices = ({ service: a }: ClusterService, { service: b }: ClusterService): number =>
+export const compareServices = ({ service: a }: NamedEntry, { service: b }: NamedEntry): number =>
   compareNaturally(a.name, b.name) || compareTexts(a.id, b.id)
+
+type NamedEntry = Pick<ClusterService, 'service'>
 
 /** Collects an ID from each task of the changed nodes or services. Tasks that changed too need not be in `groups`. */
 function collectFromTasks(

@@ -1,5 +1,6 @@
 import { compareNaturally } from '../../basics/text.ts'
-import { hasFailedOrWasLost } from '../life/outcome.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
+import { hasFailedOrWasLost, mayHaveEndedWithEngine } from '../life/outcome.ts'
 import { findLossTime, type ObservedTask } from '../life/task-life.ts'
 import { isLive, isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
@@ -50,9 +51,14 @@ export function dateFailure(
   service: Service,
 ): { readonly at: number; readonly lostWith?: Loss } {
   const { at, lostWith } = toFailureFacts(observed.task)
-  if (lostWith === null) return { at }
-  return { at: lostWith === 'node' ? Math.min(at, findLossTime(observed, service) ?? at) : at, lostWith }
+  if (lostWith === null && !mayHaveEndedWithEngine(observed.task)) return { at }
+  const lostAt = Math.min(at, findLossTime(observed, service) ?? at)
+  if (lostWith === 'node' || at - lostAt > MAX_RESTART_MS) return { at: lostAt, lostWith: 'node' }
+  return lostWith === null ? { at } : { at, lostWith }
 }
+
+/** A node that was silent for longer was lost, even if an election has kept Swarm from marking it as down. */
+const MAX_RESTART_MS = MINUTE_MS
 
 /**
  * The event after its node has reported its name. `names`: by node ID. `null` for a task that only waited for that report.

@@ -48,6 +48,18 @@ export function dateSighting(task: Task, sighting: Sighting, clock: NodeClock | 
   return isPossible(at, at) ? exactly(at) : { earliest, latest }
 }
 
+/**
+ * The time that a node has given to the end of a task, by the leader's clock, however late it was reported. The state
+ * before the end shows a wrong clock. `null` if the time is impossible, because the clock was set in between.
+ */
+export function dateReportedEnd(task: Task): number | null {
+  const { at, storedAt, earlier } = task.sighting
+  const clock = earlier && measureClock(task, earlier)
+  const endedAt = at - (clock !== null && isWrong(clock) ? clock.minMs : 0)
+  const isPossible = at >= (earlier?.at ?? 0) - SLACK_MS && endedAt <= storedAt + SLACK_MS
+  return isPossible ? endedAt : null
+}
+
 /** The managers date a task until its node has accepted it, and when they take it from the node. */
 const isDatedByNode = (task: Task, { state, storedAt }: Sighting): boolean =>
   storedAt !== 0 &&
@@ -76,8 +88,8 @@ export const findNodeClock = memoize((tasks: readonly Task[]): NodeClock | null 
 
 const MAX_CLOCK_ERROR_MS = 10_000
 
-function measureClock(task: Task): NodeClock | null {
-  const { sighting, createdAt, nodeId } = task
+function measureClock(task: Task, sighting: Sighting = task.sighting): NodeClock | null {
+  const { createdAt, nodeId } = task
   if (nodeId === '' || sighting.at === 0 || createdAt === 0 || !isDatedByNode(task, sighting)) return null
   return { minMs: sighting.at - sighting.storedAt, maxMs: sighting.at - createdAt, provenAt: createdAt }
 }

@@ -266,8 +266,9 @@ export function measureRuntime({ start, ending, lostAt }: TaskLife): Runtime | n
 export function measureSeenRuntime(task: Task): number | null {
   const { earlier, releasedAt, at } = task.sighting
   const isSeen = earlier?.state === 'running' && !earlier.isDatedAgain && releasedAt === null
+  const isOwnEnd = task.state !== 'rejected' && task.state !== 'orphaned' && task.lostWith !== 'node'
   // Both times are by the same clock.
-  return isSeen && task.state !== 'rejected' && task.state !== 'orphaned' ? Math.max(0, at - earlier.at) : null
+  return isSeen && isOwnEnd ? Math.max(0, at - earlier.at) : null
 }
 
 /**

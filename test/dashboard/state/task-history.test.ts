@@ -102,8 +102,10 @@ describe('the task history', () => {
     assert.deepEqual(listKnownTasks(app), ['u (gone)'])
   })
 
-  test('drops the tasks of a service 15 minutes after its removal', () => {
-    const app = appWith(withTasks([inSlot('t')], HOUR_MS))
+  test('drops the tasks of a later service 15 minutes after its removal', () => {
+    const app = appWith(withTasks([], HOUR_MS + SECOND_MS, { services: [] })).readNext(
+      withTasks([inSlot('t')], HOUR_MS),
+    )
     const removed = { services: [] }
     app.readNext(withTasks([], HOUR_MS - SECOND_MS, removed))
     app.readNext(withTasks([], HOUR_MS - 10 * MINUTE_MS, removed))

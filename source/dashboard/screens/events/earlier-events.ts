@@ -1,5 +1,6 @@
-import { memoizeLast } from '../../../basics/memoize.ts'
-import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { compareServices } from '../../../swarm/cluster/build-cluster.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import { groupByCause, toFailureFacts } from '../../../swarm/cluster/slots/failure-series.ts'
 import { formatLoss } from '../../../swarm/cluster/slots/task-end.ts'
@@ -14,9 +15,9 @@ import { knownNetworksOf } from '../../state/address-use.ts'
 import type { TaskEndEvent } from '../../state/journal.ts'
 import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry, RepeatedFailure } from '../../state/observations.ts'
-import { observedTasksBySlot } from '../../state/slot-tasks.ts'
+import { observedTasksBySlot, type SlotList } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
-import type { TaskHistory } from '../../state/task-history.ts'
+import { slotKeyOf, type TaskHistory } from '../../state/task-history.ts'
 import { findChangeTime, listLastChanges, summariseChanges } from '../service/change-summary.ts'
 
 export type EventRow = JournalEntry | EarlierEvent
@@ -38,14 +39,14 @@ type EarlierTaskEvent = {
   readonly repeated?: RepeatedFailure
 }
 
-/** The last change of a service. Swarm keeps no older one. */
+/** The last change of a service before the first reading. Swarm keeps no older one. */
 type EarlierChange = { readonly kind: 'earlier'; readonly at: number; readonly service: Service }
 
 /** A node that was down in the first reading. */
 type EarlierDeath = {
   readonly kind: 'earlier'
   readonly at: number
-  readonly node: ClusterNode
+  readonly node: { readonly id: string; readonly name: string }
   /** Swarm's reason. */
   readonly message: string
   /** No lost task shows the time, so it is that of the node's last change. */
@@ -55,19 +56,50 @@ type EarlierDeath = {
 /** `at`: by the swarm's clock. `hasTasks`: whether the events of single tasks are included. */
 export const listEarlierEvents = memoizeLast(
   (
-    services: readonly ClusterService[],
-    nodeById: Cluster['nodeById'],
+    serviceById: Cluster['serviceById'],
+    tasksByService: Cluster['tasksByService'],
     history: TaskHistory,
     hasTasks: boolean,
-  ): readonly EarlierEvent[] => [
-    ...(hasTasks ? listAllTaskEvents(services, history) : []),
-    ...services.flatMap(({ service }): readonly EarlierChange[] => {
-      const at = findChangeTime(service)
-      return service.hasPreviousSpec && at < history.firstReadAt ? [{ kind: 'earlier', at, service }] : []
-    }),
-    ...listDeaths(services, nodeById, history),
-  ],
+  ): readonly EarlierEvent[] => {
+    const first = sortServices(history.firstServices ?? NO_SERVICES)
+    const present = first.map(
+      ({ service }) => serviceById.get(service.id) ?? listRemainingSlots(service, tasksByService.get(service.id)),
+    )
+    return [
+      ...(hasTasks ? listAllTaskEvents(present, history) : []),
+      ...first.flatMap(({ service }): readonly EarlierChange[] => {
+        const at = findChangeTime(service)
+        return service.hasPreviousSpec && at < history.firstReadAt ? [{ kind: 'earlier', at, service }] : []
+      }),
+      ...listDeaths(present, history),
+    ]
+  },
 )
+
+const sortServices = memoize((services: ReadonlyMap<string, Service>) =>
+  Array.from(services.values(), service => ({ service })).sort(compareServices),
+)
+
+/** Swarm lists the tasks of a removed service until their nodes have stopped them. */
+const listRemainingSlots = memoizeLast((service: Service, tasks: readonly Task[] = []): SlotList => {
+  const newestFirst = tasks.toSorted((one, other) => other.createdAt - one.createdAt)
+  const byKey = Map.groupBy(newestFirst, task => slotKeyOf(task, null))
+  return { service, slots: Array.from(byKey, ([key, inSlot]) => ({ key, tasks: inSlot })) }
+})
+
+/** The names for the events of tasks, whose service may have been removed. */
+export const findEventNames = memoizeLast(
+  (cluster: Cluster, firstServices: TaskHistory['firstServices']): NameLookup => {
+    const removed = sortServices(firstServices ?? NO_SERVICES).filter(
+      ({ service }) => !cluster.serviceById.has(service.id),
+    )
+    if (removed.length === 0) return cluster
+    const named = removed.map(entry => [entry.service.id, entry] as const)
+    return { ...cluster, serviceById: new Map([...named, ...cluster.serviceById]) }
+  },
+)
+
+const NO_SERVICES: ReadonlyMap<string, Service> = new Map()
 
 /** A deploy sends an update of every service in its stack, also of those that it does not change. */
 export const isEmptyChange = (row: EventRow): boolean =>
@@ -93,19 +125,20 @@ function formatChange(service: Service, state: State): string {
 
 function formatTaskEvent(
   { at, task, isFailure, lostTasks, repeated }: EarlierTaskEvent,
-  { swarm: { reading } }: State,
+  { swarm: { reading, taskHistory } }: State,
 ): string {
   if (reading === null) return ''
+  const lookup = findEventNames(reading.cluster, taskHistory.firstServices)
   if (lostTasks !== undefined && task.lostWith !== null) {
-    const names = lostTasks.map(lost => formatTaskName(lost, reading.cluster))
-    return formatLoss(task, formatNodeName(task.nodeId, reading.cluster), names)
+    const names = lostTasks.map(lost => formatTaskName(lost, lookup))
+    return formatLoss(task, formatNodeName(task.nodeId, lookup), names)
   }
   if (isFailure) {
-    const happening = toTaskEnd(task, reading.cluster)
+    const happening = toTaskEnd(task, lookup)
     return describeEntry({ kind: 'happening', at, happening, ...(repeated && { repeated }) }).text
   }
-  const node = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, reading.cluster)}`
-  return `${formatTaskName(task, reading.cluster)} created${node} with ${formatShortImage(task.image)}`
+  const node = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, lookup)}`
+  return `${formatTaskName(task, lookup)} created${node} with ${formatShortImage(task.image)}`
 }
 
 /** The failure of a task as the journal has it. */
@@ -120,14 +153,10 @@ export const toTaskEnd = (task: Task, names: NameLookup): TaskEndEvent => ({
 })
 
 /** A death has the time that the slots show for the lost tasks. A later change of the node overwrites its own time. */
-function listDeaths(
-  services: readonly ClusterService[],
-  nodeById: Cluster['nodeById'],
-  history: TaskHistory,
-): readonly EarlierDeath[] {
-  const dead = [...history.nodeAbsences].flatMap(([nodeId, [first]]) => {
-    const node = nodeById.get(nodeId)
-    if (node === undefined || first?.firstMessage === undefined || first.since === 0) return []
+function listDeaths(services: readonly SlotList[], history: TaskHistory): readonly EarlierDeath[] {
+  const dead = [...history.nodeAbsences].flatMap(([id, [first]]) => {
+    if (first?.firstMessage === undefined || first.since === 0) return []
+    const node = { id, name: history.nodeNames.get(id) ?? id }
     return { node, since: first.since, message: first.firstMessage }
   })
   if (dead.length === 0) return []
@@ -138,7 +167,7 @@ function listDeaths(
   )
   const lostByNode = Map.groupBy(lost, ({ observed }) => observed.task.nodeId)
   return dead.map(({ node, since, message }) => {
-    const lossTimes = (lostByNode.get(node.node.id) ?? [])
+    const lossTimes = (lostByNode.get(node.id) ?? [])
       .filter(({ observed }) => observed.nodeLostAt === since)
       .flatMap(({ observed, service }) => findLossTime(observed, service) ?? [])
     const mayBeEarlier = lossTimes.length === 0
@@ -147,7 +176,7 @@ function listDeaths(
   })
 }
 
-function listAllTaskEvents(services: readonly ClusterService[], history: TaskHistory): readonly EarlierTaskEvent[] {
+function listAllTaskEvents(services: readonly SlotList[], history: TaskHistory): readonly EarlierTaskEvent[] {
   const events = services
     .flatMap(entry => [...observedTasksBySlot(history, entry).values()])
     .flatMap(tasks => listTaskEvents(tasks, history.firstReadAt))
@@ -159,7 +188,7 @@ function listAllTaskEvents(services: readonly ClusterService[], history: TaskHis
   return [...events.filter(event => !isLoss(event)), ...losses]
 }
 
-/** The journal has the failure of each task that was seen before its end, however old the failure is. */
+/** The journal has the failure of each task that was seen alive since the first reading, however old the failure is. */
 const listTaskEvents = memoizeLast((tasks: readonly ObservedTask[], before: number): readonly EarlierTaskEvent[] =>
   tasks
     .filter(({ task }) => task.createdAt < before)
@@ -167,7 +196,7 @@ const listTaskEvents = memoizeLast((tasks: readonly ObservedTask[], before: numb
       const replacedId = all[index + 1]?.task.id
       const created: EarlierTaskEvent = { kind: 'earlier', at: task.createdAt, task, isFailure: false, replacedId }
       const isFailure = hasFailed(task) || task.lostWith === 'engine'
-      const isUnseenFailure = isFailure && task.sighting.earlier === null && task.stateAt < before
+      const isUnseenFailure = isFailure && task.sighting.unseenSince < before && task.stateAt < before
       return isUnseenFailure ? [{ ...created, at: task.stateAt, isFailure: true }, created] : [created]
     }),
 )

@@ -1,11 +1,11 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
-import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import type { NameLookup } from '../../../swarm/snapshot/task.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import { isRoutine } from '../../state/journal.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { type EarlierEvent, type EventRow, isEmptyChange, listEarlierEvents } from './earlier-events.ts'
+import { type EarlierEvent, type EventRow, findEventNames, isEmptyChange, listEarlierEvents } from './earlier-events.ts'
 import { foldFailures } from './fold-failures.ts'
 
 /** The events screen has every row and whole dates. Other screens have a summary. */
@@ -17,12 +17,14 @@ export function listEventRows(state: State): readonly EventRow[] {
   const isComplete = isEventsScreen(state)
   const entries = (isComplete ? newestFirst : withoutRoutine)(journal)
   if (reading === null) return entries
-  const { services, nodeById, serviceById, snapshot } = reading.cluster
+  const { serviceById, tasksByService, snapshot } = reading.cluster
   const hasTasks = isComplete || snapshot.tasks.length <= MAX_TASKS_IN_SUMMARY
-  const earlier = listEarlierEvents(services, nodeById, taskHistory, hasTasks)
+  const earlier = listEarlierEvents(serviceById, tasksByService, taskHistory, hasTasks)
   const offsetSteps = Math.round((displayNow(state) - swarmNow(state)) / OFFSET_STEP_MS)
   const rows = mergeEvents(entries, earlier, offsetSteps * OFFSET_STEP_MS)
-  return isComplete ? rows : summarise(rows, nodeById, serviceById)
+  if (isComplete) return rows
+  const names = findEventNames(reading.cluster, taskHistory.firstServices)
+  return summarise(rows, names.nodeById, names.serviceById)
 }
 
 /** Sorting the events of more tasks would delay each reading. */
@@ -44,7 +46,7 @@ const mergeEvents = memoizeLast(
 )
 
 const summarise = memoizeLast(
-  (rows: readonly EventRow[], nodeById: Cluster['nodeById'], serviceById: Cluster['serviceById']) =>
+  (rows: readonly EventRow[], nodeById: NameLookup['nodeById'], serviceById: NameLookup['serviceById']) =>
     foldFailures(
       rows.filter(row => !isEmptyChange(row)),
       { nodeById, serviceById },

@@ -5,7 +5,7 @@ import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { formatTaskName } from '../../../swarm/snapshot/task.ts'
 import { serviceOfTaskName } from '../../state/journal-text.ts'
 import { type ScreenRef, screenOf } from '../../state/screen.ts'
-import type { EventRow } from './earlier-events.ts'
+import type { EarlierEvent, EventRow } from './earlier-events.ts'
 
 /**
  * The screen of the object that an event is about, found by its name. `null` if the object no longer exists or has no
@@ -13,7 +13,8 @@ import type { EventRow } from './earlier-events.ts'
  */
 export function findEventScreen(entry: EventRow, cluster: Cluster): ScreenRef | null {
   if (entry.kind === 'earlier') {
-    if ('node' in entry) return screenOf({ kind: 'node', id: entry.node.node.id })
+    if (isAboutRemovedObject(entry, cluster)) return null
+    if ('node' in entry) return screenOf({ kind: 'node', id: entry.node.id })
     if ('service' in entry) return screenOf({ kind: 'service', id: entry.service.id })
     return (entry.repeated?.tasks.size ?? 1) > 1
       ? screenOf({ kind: 'service', id: entry.task.serviceId })
@@ -27,6 +28,11 @@ export function findEventScreen(entry: EventRow, cluster: Cluster): ScreenRef | 
       : findSwarmEventScreen(entry.happening, cluster)
   }
   return entry.kind === 'operation' ? findOperationScreen(entry.operation, cluster) : null
+}
+
+function isAboutRemovedObject(event: EarlierEvent, { nodeById, serviceById }: Cluster): boolean {
+  if ('node' in event) return !nodeById.has(event.node.id)
+  return !serviceById.has('service' in event ? event.service.id : event.task.serviceId)
 }
 
 /** The screen of the object that an operation changes. `null` if the object no longer exists. */
@@ -73,7 +79,8 @@ function findNodeScreen(name: string, { nodes }: Cluster): ScreenRef | null {
 /** The object that an event is about, found by its name. `null` if it no longer exists. */
 export function findEventObject(entry: EventRow, cluster: Cluster): Ref<ObjectKind> | null {
   if (entry.kind === 'earlier') {
-    if ('node' in entry) return { kind: 'node', id: entry.node.node.id }
+    if (isAboutRemovedObject(entry, cluster)) return null
+    if ('node' in entry) return { kind: 'node', id: entry.node.id }
     return 'service' in entry ? { kind: 'service', id: entry.service.id } : { kind: 'task', id: entry.task.id }
   }
   if (entry.kind === 'operation') {

@@ -49,7 +49,7 @@ export function formatEvent(row: EventRow, state: State): string {
 }
 
 function idOfEarlierEvent(event: EarlierEvent): string {
-  if ('node' in event) return event.node.node.id
+  if ('node' in event) return event.node.id
   return 'service' in event ? event.service.id : `${event.task.id} ${event.isFailure ? 'failed' : 'created'}`
 }
 

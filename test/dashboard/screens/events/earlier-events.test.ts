@@ -6,6 +6,7 @@ import { findEventScreen } from '../../../../source/dashboard/screens/events/eve
 import { formatEvent } from '../../../../source/dashboard/screens/events/events.tsx'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import { findSlotLives, observedTasksBySlot } from '../../../../source/dashboard/state/slot-tasks.ts'
+import { App } from '../../../helpers/dashboard/app.ts'
 import { Onlookers } from '../../../helpers/dashboard/onlookers.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
@@ -139,4 +140,45 @@ test('without a list of events, the strip has the newest event of the last hour'
   const seen = new Onlookers(t, swarm).pass(1)
   assert.match(smallFrameOf(seen), /^ 12:01:\d\d api updated: label team/m)
   assert.match(smallFrameOf(seen.pass(60, 60)), /^ No new events/m)
+})
+
+describe('a row from before the start stays', () => {
+  function start(t) {
+    const swarm = deploy(createSwarm(), 'app:2')
+    swarm.strike('node3', 'kill')
+    swarm.pass(MINUTE_MS)
+    return new Onlookers(t, swarm).pass(1)
+  }
+  const earlierTextsOf = ({ app: { state } }) =>
+    listEventRows(withUi(state, new App().press('7').state.ui))
+      .filter(row => row.kind === 'earlier')
+      .map(row => `${row.at} ${formatEvent(row, state)}`)
+
+  for (const [what, change] of Object.entries({
+    'a rollback': swarm => swarm.changeService('api', () => swarm.services()[0].PreviousSpec),
+    'another deploy': swarm => deploy(swarm, 'app:3', 0),
+    'the removal of its service': swarm => swarm.call('DELETE', '/services/api'),
+    'the removal of its node': swarm => swarm.call('DELETE', '/nodes/node3?force=true'),
+  })) {
+    test(`after ${what}`, t => {
+      const seen = start(t)
+      const before = earlierTextsOf(seen)
+      for (const text of [/api updated: image/, /api.\d created on node3/, /api.\d failed/, /node3 is down/])
+        assert.match(before.join('\n'), text)
+      change(seen.swarm)
+      const after = earlierTextsOf(seen.pass(10, 2).pass(1200, 600))
+      assert.deepEqual(
+        before.filter(text => !after.includes(text)),
+        [],
+      )
+    })
+  }
+
+  test('and opens nothing if its service is gone', t => {
+    const seen = start(t)
+    seen.swarm.call('DELETE', '/services/api')
+    const { state } = seen.pass(10, 2).app
+    const row = listEventRows(state).find(row => row.kind === 'earlier' && 'service' in row)
+    assert.equal(findEventScreen(row, state.swarm.reading.cluster), null)
+  })
 })
