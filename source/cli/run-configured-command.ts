@@ -103,7 +103,7 @@ async function runDashboardOrStatus(
   if (isDashboardPossible())
     return (await import('./commands/start-dashboard.ts')).startDashboard(options, start, removeSignalHandlers)
   if (options.source.kind === 'recording')
-    return (await import('./commands/status/run-status.ts')).printEndOfRecording(options, options.source.file)
+    return (await import('./commands/status/run-status.ts')).printRecordedStatus(options, options.source)
   if (options.record !== null || options.castFile !== null)
     printMessage('nothing is recorded, since the dashboard needs a terminal')
   return runSwarmCommand({ ...command, kind: 'status', asJson: false, waitMs: MAX_ELECTION_MS }, context, start)

@@ -124,8 +124,11 @@ async function makeDirectory(machines: readonly string[]): Promise<string> {
 
 export type SourceOptions =
   | { readonly kind: 'engine'; readonly hosts: readonly string[]; readonly context: string | null }
-  | { readonly kind: 'recording'; readonly file: string }
+  | RecordingSource
   | ({ readonly kind: 'simulator' } & SimulationOptions)
+
+/** `from`: the value of `replay --from`. */
+export type RecordingSource = { readonly kind: 'recording'; readonly file: string; readonly from?: string }
 
 /** `scenario`: a name or a path, not looked up yet. */
 export type SimulationOptions = { readonly scenario: string; readonly seed: number; readonly speed: number }

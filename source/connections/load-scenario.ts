@@ -83,13 +83,15 @@ async function startFromScenario(scenario: Scenario): Promise<SimulationStart> {
 }
 
 async function startFromRecording(file: string, pipe: BufferedPipe | null): Promise<LoadedSimulationStart> {
-  const [{ readLastMoment }, { simulateRecordedSwarm }, { toInitialSwarm }] = await Promise.all([
+  const [{ openSegments }, { readLastMoment }, { simulateRecordedSwarm }, { toInitialSwarm }] = await Promise.all([
+    import('../recording/open-segments.ts'),
     import('../recording/read-last-moment.ts'),
     import('../planning/simulate-recorded-swarm.ts'),
     import('./initial-swarm.ts'),
   ])
   const progress = showFileProgress(file)
-  const found = await readLastMoment(file, { pipe, onProgress: progress.show }).finally(progress.end)
+  await using segments = await openSegments(file, pipe)
+  const found = await readLastMoment(file, { segments, onProgress: progress.show }).finally(progress.end)
   if (!found.ok) return { ok: false, text: found.text, isUsage: false }
   for (const notice of found.notices) progress.print(notice)
   const initialSwarm = toInitialSwarm(found.moment)

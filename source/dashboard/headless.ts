@@ -4,7 +4,7 @@ import {
   onConnectionEvent,
   runConnectionTimers,
 } from './features/connection/connection-events.ts'
-import { fetchDueAt, fetchIfDue } from './features/connection/fetch-resources.ts'
+import { fetchDueAt, fetchIfDue, onResourceFetchedWithoutScreen } from './features/connection/fetch-resources.ts'
 import { onReadingReceived } from './features/readings/receive-reading.ts'
 import { onResumed } from './features/time/resume.ts'
 import { setClock } from './features/time/set-clock.ts'
@@ -26,6 +26,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return onResumed(state, event.pausedMs)
     case 'reading-received':
       return onReadingReceived(state, event)
+    case 'fetched':
+      return stay(onResourceFetchedWithoutScreen(state, event.key, event.requestId, event.value))
     default:
       return isConnectionEvent(event) ? onConnectionEvent(state, event) : stay(state)
   }

@@ -9,16 +9,18 @@ import { NetworkReader } from './read-networks.ts'
 
 /**
  * Creates the function that reads a list or an object as the engine sends it. Like `docker service inspect`, a service
- * includes default values that are missing in its spec. `tailClient` reads the ends of logs.
+ * includes default values that are missing in its spec. `tailClient` reads the ends of logs, and `volumeClient`
+ * the list of volumes.
  */
 export function createResourceFetcher(
   client: EngineClient,
-  tailClient: EngineClient,
+  { tailClient, volumeClient }: Readonly<Record<'tailClient' | 'volumeClient', EngineClient>>,
   clock: Clock,
 ): Engine['fetchResource'] {
   const networks = new NetworkReader(client, clock)
   return (ref, signal, known) => {
     if (ref.kind === 'log-tail') return readLogTail(tailClient, ref, signal, clock, known)
+    if (ref.kind === 'volumes') return fetchResource(volumeClient, ref, signal)
     return ref.kind === 'networks' ? networks.read(signal) : fetchResource(client, ref, signal)
   }
 }

@@ -52,6 +52,8 @@ export function openEngine(
   const logAgent = new EngineAgent(endpoint, { keepAlive: false }, connect, logins)
   // The end of a log can hang too. Its connection stays open: over ssh, a crash loop would start a process for each task.
   const tailAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect, logins)
+  // A volume plugin can make the list of volumes hang. Over ssh, that must not delay readings.
+  const volumeAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect, logins)
   const closed = new AbortController()
   const plainClient = createEngineClient(endpoint, callAgent)
   // Over ssh, the search for the API version has no time limit, because it includes the login.
@@ -64,6 +66,7 @@ export function openEngine(
   const eventClient = negotiation.addVersionTo(createEngineClient(endpoint, eventAgent))
   const logClient = negotiation.addVersionTo(createEngineClient(endpoint, logAgent))
   const tailClient = negotiation.addVersionTo(createEngineClient(endpoint, tailAgent))
+  const volumeClient = negotiation.addVersionTo(createEngineClient(endpoint, volumeAgent))
   // One agent for each of the few registry logins. It adds their header itself, so that docker-modem never prints it.
   const registryAgents = new Map<string, EngineAgent>()
   const openRegistryClient = (credentials: string): EngineClient => {
@@ -96,7 +99,7 @@ export function openEngine(
       const client = credentials === undefined ? callClient : openRegistryClient(credentials)
       return performOperation(client, operation, signal, clock)
     },
-    fetchResource: createResourceFetcher(callClient, tailClient, clock),
+    fetchResource: createResourceFetcher(callClient, { tailClient, volumeClient }, clock),
     listIds: (kind, signal) => listIds(callClient, kind, signal),
     hasContent: (secret, signal) => hasContent(callClient, secret, signal),
     askRegistry: (image, credentials, signal) => askRegistry(openRegistryClient(credentials), image, signal),
@@ -107,7 +110,15 @@ export function openEngine(
     logins,
     close: () => {
       closed.abort()
-      for (const agent of [callAgent, pingAgent, eventAgent, logAgent, tailAgent, ...registryAgents.values()])
+      for (const agent of [
+        callAgent,
+        pingAgent,
+        eventAgent,
+        logAgent,
+        tailAgent,
+        volumeAgent,
+        ...registryAgents.values(),
+      ])
         agent.destroy()
       if (borrowedLogin === undefined) logins.close()
     },

@@ -1,13 +1,16 @@
+import { setImmediate } from 'node:timers/promises'
 import { convertProcessSignalToExitCode } from 'node:util'
 
 export const EXIT_SIGNALS = ['SIGTERM', 'SIGHUP', 'SIGINT'] as const
 
 /**
  * Makes signals call `process.exit`, so that `exit` listeners can clean up, with the exit code that shells expect.
- * Returns a function that removes the handlers.
+ * `finish`: work to wait for first, which must have its own time limit. Returns a function that removes the handlers.
  */
-export function exitOnSignals(): () => void {
-  const exit = (signal: NodeJS.Signals) => {
+export function exitOnSignals(finish?: () => Promise<void>): () => void {
+  const exit = async (signal: NodeJS.Signals) => {
+    // The last request of `finish` counts as busy until the next turn of the event loop.
+    if (finish !== undefined) await finish().then(() => setImmediate())
     // Added last, so that it runs after the other `exit` listeners.
     if (hasBusyThread()) process.once('exit', () => exitBySignal(signal))
     process.exit(convertProcessSignalToExitCode(signal))

@@ -157,3 +157,7 @@ function* serializeInPieces(value: unknown, depth: number): Generator<string> {
   }
   yield `${text}}`
 }
+
+/** Each run of a simulation is a separate swarm, although runs with the same seed have the same cluster ID. */
+export const identifySwarm = ({ clusterId, source, begunAt }: HeaderLine): string =>
+  source.kind === 'simulator' ? `${clusterId} ${begunAt}` : clusterId

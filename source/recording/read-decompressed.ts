@@ -4,12 +4,8 @@ import { constants, createGunzip, type Gunzip } from 'node:zlib'
 /** `isCut`: the compressed data is incomplete or damaged, for example because the recording process was killed. */
 type DecompressionResult = { readonly isCompressed: boolean; readonly isCut: boolean }
 
-/** `readAgain`: reads the first `end` bytes once more. */
-export type ByteSource = {
-  readonly bytes: AsyncIterable<Buffer>
-  readonly readAgain: (end: number) => AsyncIterable<Buffer>
-  readonly close: () => void
-}
+/** `read`: reads from the beginning at each call, up to `end` bytes. */
+export type ByteSource = { readonly read: (end?: number) => AsyncIterable<Buffer> }
 
 /**
  * Reads a source and decompresses it if its first bytes are those of gzip. `onBytes` resolves with false to stop.
@@ -18,11 +14,11 @@ export type ByteSource = {
 export async function readDecompressed(
   source: ByteSource,
   onBytes: (bytes: Buffer) => Promise<boolean>,
-  onRead: (bytes: number) => void,
+  onRead: (bytes: number) => void = () => {},
 ): Promise<DecompressionResult> {
   let decompressor: Decompressor | null = null
   let done = 0
-  for await (const chunk of source.bytes) {
+  for await (const chunk of source.read()) {
     if (done === 0 && isCompressed(chunk)) decompressor = createDecompressor()
     for (const piece of decompressor === null ? [chunk] : splitBytes(chunk, PIECE_BYTES)) {
       const decompressed = decompressor === null ? [piece] : await decompressor.add(piece)
@@ -41,15 +37,10 @@ export async function readDecompressed(
   return { isCompressed: decompressor !== null, isCut: decompressor?.isDamaged() ?? false }
 }
 
-/** Opens a file that is read later, even if it is renamed. Errors are reported when it is read. */
-export function openByteSource(file: string): ByteSource {
-  const stream = createReadStream(file, { highWaterMark: CHUNK_BYTES }).on('error', () => {})
-  return {
-    bytes: stream,
-    readAgain: end => createReadStream(file, { highWaterMark: CHUNK_BYTES, end: end - 1 }),
-    close: () => stream.destroy(),
-  }
-}
+/** Opens the file at each reading. */
+export const toByteSource = (file: string): ByteSource => ({
+  read: (end = Number.POSITIVE_INFINITY) => createReadStream(file, { highWaterMark: CHUNK_BYTES, end: end - 1 }),
+})
 
 /**
  * zlib drops the decompressed data of a piece in which it finds damage. So the source is decompressed again, with this
@@ -64,7 +55,7 @@ async function readUpToDamage(
   const decompressor = createDecompressor()
   const step = length > STEP_BYTES ? STEP_BYTES : 1
   let done = 0
-  for await (const chunk of source.readAgain(start + length)) {
+  for await (const chunk of source.read(start + length)) {
     const before = chunk.subarray(0, Math.max(0, start - done))
     for (const piece of splitBytes(before, PIECE_BYTES)) await decompressor.add(piece)
     done += before.length
@@ -81,7 +72,7 @@ function* splitBytes(bytes: Buffer, length: number): Generator<Buffer> {
   for (let at = 0; at < bytes.length; at += length) yield bytes.subarray(at, at + length)
 }
 
-const CHUNK_BYTES = 256 * 1024
+export const CHUNK_BYTES = 256 * 1024
 /** For compressed data, which can become a thousand times as large. */
 const PIECE_BYTES = 16 * 1024
 const STEP_BYTES = 128

@@ -1,11 +1,9 @@
-import { stat } from 'node:fs/promises'
 import { sum } from '../basics/amounts.ts'
 import { formatCount } from '../basics/text.ts'
-import { type BufferedPipe, openBufferedPipe, PipeTooLargeError } from '../files/buffered-pipe.ts'
+import { PipeTooLargeError } from '../files/buffered-pipe.ts'
 import { explainFileError } from '../files/file-error.ts'
-import { type ByteSource, openByteSource, readDecompressed } from './read-decompressed.ts'
-import { isBeingRecorded } from './recording-lock.ts'
-import { listSegments, segmentName } from './segment-files.ts'
+import { type OpenSegment, type OpenSegments, openSegments } from './open-segments.ts'
+import { readDecompressed } from './read-decompressed.ts'
 import { type LineHandler, SegmentReader, type SegmentResult } from './segment-reader.ts'
 
 export type ReadOptions = {
@@ -15,8 +13,8 @@ export type ReadOptions = {
    * The share of the files that is skipped, from 0 to 1. Reading begins at the next header. A pipe is read completely.
    */
   readonly skippedShare?: number
-  /** The result of `openBufferedPipe`, to read a pipe more than once. */
-  readonly pipe?: BufferedPipe | null
+  /** To read the same data more than once. The caller closes them. */
+  readonly segments?: OpenSegments | undefined
 }
 
 /** `notices`: sentences about parts that could not be read. `text`: a sentence with the name of the file. */
@@ -34,46 +32,27 @@ type ReadResult =
  * Unreadable parts are skipped with a notice. If nothing can be read, the result is not `ok`. The content of a file
  * never causes an exception.
  */
-export async function readRecording(
-  file: string,
-  onLine: LineHandler,
-  { onProgress = () => {}, skippedShare = 0, pipe }: ReadOptions = {},
-): Promise<ReadResult> {
+export async function readRecording(file: string, onLine: LineHandler, options: ReadOptions = {}): Promise<ReadResult> {
+  if (options.segments === undefined) {
+    await using segments = await openSegments(file)
+    return await readRecording(file, onLine, { ...options, segments })
+  }
   try {
-    const bufferedPipe = pipe === undefined ? await openBufferedPipe(file) : pipe
-    return bufferedPipe === null
-      ? await readSegments(file, onLine, { onProgress, skippedShare })
-      : await readPipe(file, bufferedPipe, onLine)
+    return await readSegments(file, options.segments, onLine, options)
   } catch (error) {
     if (error instanceof PipeTooLargeError) return { ok: false, text: `Can't read ${file}: ${error.message}` }
     throw error
   }
 }
 
-async function readPipe(file: string, pipe: BufferedPipe, onLine: LineHandler): Promise<ReadResult> {
-  const source = { bytes: pipe.read(), readAgain: (end: number) => pipe.read(end), close: () => pipe.close() }
-  try {
-    const reader = new SegmentReader(file, onLine)
-    const { hasHeader, notices } = await readSegment(file, source, reader, () => {})
-    return createResult(file, hasHeader, notices, reader.unknownLineCount)
-  } finally {
-    source.close()
-  }
-}
-
 async function readSegments(
   file: string,
+  segments: OpenSegments,
   onLine: LineHandler,
-  { onProgress, skippedShare }: Required<Pick<ReadOptions, 'onProgress' | 'skippedShare'>>,
+  { onProgress = () => {}, skippedShare = 0 }: ReadOptions,
 ): Promise<ReadResult> {
-  const { ages, detached } = await listSegments(file)
-  // If there is no segment, open FILE anyway, to get the system's error.
-  const names = ages.length === 0 ? [file] : ages.map(age => segmentName(file, age))
-  // Open all segments first: a running recording can rename them while they are read.
-  const segments = names.map(name => ({ name, source: openByteSource(name) }))
-  const notices = detached === null ? [] : [`Skipped ${detached}: parts between it and the others are missing`]
-  const sizes = await Promise.all(names.map(sizeOf))
-  const total = sum(sizes)
+  const notices = [...segments.notices]
+  const total = sum(segments.list.map(({ sizeBytes }) => sizeBytes))
   const skipped = total * skippedShare
   let done = 0
   const onRead = (bytes: number) => {
@@ -82,32 +61,18 @@ async function readSegments(
   }
   let hasRecording = false
   let unknownLineCount = 0
-  try {
-    for (const [index, { name, source }] of segments.entries()) {
-      const size = sizes[index] ?? 0
-      if (done + size <= skipped && skipped > 0) {
-        done += size
-        continue
-      }
-      const isSkipped = done < skipped ? () => done < skipped : null
-      const reader = new SegmentReader(name, onLine, isSkipped)
-      const read = await readSegment(name, source, reader, onRead)
-      unknownLineCount += reader.unknownLineCount
-      hasRecording ||= read.hasHeader
-      notices.push(...read.notices)
+  for (const segment of segments.list) {
+    if (done + segment.sizeBytes <= skipped && skipped > 0) {
+      done += segment.sizeBytes
+      continue
     }
-  } finally {
-    for (const { source } of segments) source.close()
+    const isSkipped = done < skipped ? () => done < skipped : null
+    const reader = new SegmentReader(segment.name, onLine, isSkipped)
+    const read = await readSegment(segment, reader, onRead)
+    unknownLineCount += reader.unknownLineCount
+    hasRecording ||= read.hasHeader
+    notices.push(...read.notices)
   }
-  return createResult(file, hasRecording, notices, unknownLineCount)
-}
-
-function createResult(
-  file: string,
-  hasRecording: boolean,
-  notices: readonly string[],
-  unknownLineCount: number,
-): ReadResult {
   if (!hasRecording) return { ok: false, text: notices.at(-1) ?? `${file} is not a recording yet: it has no data` }
   if (unknownLineCount === 0) return { ok: true, notices }
   const lines = formatCount(unknownLineCount, 'line')
@@ -115,25 +80,17 @@ function createResult(
   return { ok: true, notices: [...notices, newer] }
 }
 
-const sizeOf = async (name: string): Promise<number> =>
-  stat(name).then(
-    ({ size }) => size,
-    () => 0,
-  )
-
 async function readSegment(
-  name: string,
-  source: ByteSource,
+  segment: OpenSegment,
   reader: SegmentReader,
   onRead: (bytes: number) => void,
 ): Promise<SegmentResult> {
   try {
-    const { isCut } = await readDecompressed(source, bytes => reader.add(bytes), onRead)
-    // The compressed data of a running recording has no end yet.
-    return await reader.end(isCut && !(await isBeingRecorded(name)))
+    const { isCut } = await readDecompressed(segment, bytes => reader.add(bytes), onRead)
+    return await reader.end(isCut, segment.isGrowing)
   } catch (error) {
     if (reader.hasThrown || !isSystemError(error)) throw error
-    return { hasHeader: reader.hasHeader, notices: [`Can't read ${name}: ${explainFileError(error)}`] }
+    return { hasHeader: reader.hasHeader, notices: [`Can't read ${segment.name}: ${explainFileError(error)}`] }
   }
 }
 

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { link, lstat, open, readFile, readlink, rename, rm, stat, utimes } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { isProcessAlive } from '../basics/process-ids.ts'
@@ -13,6 +13,7 @@ export type RecordingLock = {
    * another process has taken the lock over.
    */
   readonly renew: () => Promise<boolean>
+  /** Never rejects: a lock that can't be deleted expires. */
   readonly release: () => Promise<void>
 }
 
@@ -33,13 +34,20 @@ export async function lockRecording(file: string, openFile: OpenFile = open): Pr
   const content = JSON.stringify({ pid: process.pid, host: hostname(), namespace: await pidNamespace(), started })
   const tempName = createTempName(name)
   const removeOnExit = () => {
-    rmSync(tempName, { force: true })
-    if (existsSync(name) && readFileSync(name, 'utf8') === content) rmSync(name)
+    try {
+      rmSync(tempName, { force: true })
+      if (readFileSync(name, 'utf8') === content) rmSync(name)
+    } catch {
+      // An error would change the exit code.
+    }
   }
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
     process.once('exit', removeOnExit)
-    const { isCreated, owner } = await createLock(name, tempName, content, openFile)
+    const { isCreated, owner } = await createLock(name, tempName, content, openFile).finally(() =>
+      process.off('exit', removeOnExit),
+    )
     if (isCreated) {
+      process.once('exit', removeOnExit)
       return {
         ok: true,
         owner,
@@ -52,13 +60,12 @@ export async function lockRecording(file: string, openFile: OpenFile = open): Pr
             return true
           },
           release: async () => {
-            if ((await readText(name)) === content) await rm(name, { force: true })
+            if ((await readText(name)) === content) await rm(name, { force: true }).catch(() => {})
             process.off('exit', removeOnExit)
           },
         },
       }
     }
-    process.off('exit', removeOnExit)
     const holderUserId = await lstat(name).then(
       ({ uid }) => uid,
       () => owner,

@@ -95,7 +95,7 @@ export class SegmentChain {
       ? openNew(file, openFile)
       : openInspected(file, current.identity, constants.O_RDWR, openFile))
     const bytes = current.kind === 'segment' ? (current.keptBytes ?? 0) : 0
-    if (bytes < (await handle.stat()).size) await handle.truncate(bytes)
+    await cutFile(handle, bytes)
     const chain = new SegmentChain(settings, older, createSegmentWriter(handle, bytes, isCompressed))
     chain.#isNew = current.kind === 'missing'
     return { ok: true, chain }
@@ -178,13 +178,24 @@ export class SegmentChain {
 const SEGMENTS_PER_RECORDING = 8
 
 /**
- * Doubles a limit until the finished segments fit beside a whole new one. A recording that has reached such a limit
- * gets the same one again, so restarts do not make it grow.
+ * Doubles a limit until the segments fit. A recording that has reached such a limit gets the same one again, so restarts
+ * do not make it grow. A current segment that is far too large comes from a higher limit, and must fit beside a new one.
  */
 function raiseLimit(sizeBytes: number, olderBytes: number, currentBytes: number): number {
   const segmentBytes = sizeBytes / SEGMENTS_PER_RECORDING
-  const finishedBytes = olderBytes + (currentBytes >= segmentBytes ? currentBytes : 0)
-  return finishedBytes + segmentBytes <= sizeBytes ? sizeBytes : raiseLimit(2 * sizeBytes, olderBytes, currentBytes)
+  const isFarTooLarge = currentBytes >= 2 * segmentBytes
+  const neededBytes = olderBytes + (isFarTooLarge ? currentBytes + segmentBytes : Math.max(currentBytes, segmentBytes))
+  return neededBytes <= sizeBytes ? sizeBytes : raiseLimit(2 * sizeBytes, olderBytes, currentBytes)
+}
+
+/** Closes the file if it fails: Node ends the process when it collects an open handle. */
+async function cutFile(handle: FileHandle, bytes: number): Promise<void> {
+  try {
+    if (bytes < (await handle.stat()).size) await handle.truncate(bytes)
+  } catch (error) {
+    await handle.close()
+    throw error
+  }
 }
 
 async function openNew(name: string, openFile: OpenFile): Promise<FileHandle> {

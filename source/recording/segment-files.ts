@@ -2,7 +2,7 @@ import { lstat, open, readdir } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
 import { isJsonObject, parseJsonOrNull } from '../basics/objects.ts'
 import { FORMAT_VERSION, isStartOfHeader, MAX_HEADER_BYTES } from './line.ts'
-import { openByteSource, readDecompressed } from './read-decompressed.ts'
+import { readDecompressed, toByteSource } from './read-decompressed.ts'
 
 /** Returns the name of a segment. `age`: the number of newer segments, 0 for `file` itself. */
 export const segmentName = (file: string, age: number): string => (age === 0 ? file : `${file}.${age}`)
@@ -119,14 +119,10 @@ type FirstLine = { readonly text: string; readonly isComplete: boolean; readonly
 
 async function readFirstLine(name: string): Promise<FirstLine> {
   let start = Buffer.alloc(0)
-  const { isCompressed } = await readDecompressed(
-    openByteSource(name),
-    async bytes => {
-      start = Buffer.concat([start, bytes])
-      return !bytes.includes(NEWLINE) && start.length < MAX_HEADER_BYTES
-    },
-    () => {},
-  )
+  const { isCompressed } = await readDecompressed(toByteSource(name), async bytes => {
+    start = Buffer.concat([start, bytes])
+    return !bytes.includes(NEWLINE) && start.length < MAX_HEADER_BYTES
+  })
   const end = start.indexOf(NEWLINE)
   const isComplete = end >= 0
   return { text: start.subarray(0, isComplete ? end : undefined).toString('utf8'), isComplete, isCompressed }
@@ -136,16 +132,12 @@ async function readFirstLine(name: string): Promise<FirstLine> {
 async function measureCompletePart(name: string, size: number): Promise<number | null> {
   let read = 0
   let lastEnd = 0
-  const { isCompressed, isCut } = await readDecompressed(
-    openByteSource(name),
-    async bytes => {
-      const end = bytes.lastIndexOf(NEWLINE)
-      if (end >= 0) lastEnd = read + end + 1
-      read += bytes.length
-      return true
-    },
-    () => {},
-  )
+  const { isCompressed, isCut } = await readDecompressed(toByteSource(name), async bytes => {
+    const end = bytes.lastIndexOf(NEWLINE)
+    if (end >= 0) lastEnd = read + end + 1
+    read += bytes.length
+    return true
+  })
   if (!isCompressed) return lastEnd
   return isCut ? null : size
 }

@@ -79,8 +79,11 @@ export class SegmentReader {
     return this.#refusal === null
   }
 
-  /** Reads the text after the last line end. It is incomplete unless it is valid. */
-  async end(isCut: boolean): Promise<SegmentResult> {
+  /**
+   * Reads the text after the last line end. It is incomplete unless it is valid. `isGrowing`: a recorder is writing
+   * the rest, so an incomplete end is no damage.
+   */
+  async end(isCut: boolean, isGrowing: boolean): Promise<SegmentResult> {
     const lastText = this.#joinLine()
     if (this.#isSkipping) return { hasHeader: false, notices: [] }
     const isIncomplete = lastText !== '' && parseLine(lastText).kind === 'wrong'
@@ -88,7 +91,7 @@ export class SegmentReader {
     if (isIncomplete && !this.hasHeader && !isStartOfHeader(lastText)) {
       this.#refusal ??= isCut ? explainNotDecompressed(this.#name) : explainNotRecording(this.#name)
     }
-    return { hasHeader: this.hasHeader, notices: this.#notices(isCut, isIncomplete) }
+    return { hasHeader: this.hasHeader, notices: this.#notices(isCut && !isGrowing, isIncomplete && !isGrowing) }
   }
 
   async #addLine(text: string): Promise<void> {

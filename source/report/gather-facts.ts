@@ -103,7 +103,7 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
     }
     lastLineAt = at
   }
-  /** `null` if there were no lines: a running recording may delete its oldest lines while it is read. */
+  /** `null` if there were no lines. */
   const result = (): ReportFacts | null => {
     if (header === null) return null
     const shortages = services.result(span, periodsInSpan)

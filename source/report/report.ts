@@ -1,15 +1,17 @@
 import { ClockHistory, clockSetBackMs } from '../dashboard/features/history/replay/clock-history.ts'
+import { parseSpan, type RequestedSpan } from '../dashboard/features/history/replay/parse-span.ts'
 import {
   createVisibilityTracker,
   type TimeSpan,
   type VisibilityHistory,
 } from '../dashboard/features/history/replay/visibility.ts'
-import type { TimeZone } from '../dashboard/state/calendar.ts'
+import { formatDateTime, type TimeZone } from '../dashboard/state/calendar.ts'
 import { type DisplayClock, fromDisplayTime, isMonotonic, toDisplayTime } from '../dashboard/state/display-clock.ts'
-import type { HeaderLine, RecordedLine } from '../recording/line.ts'
+import { identifySwarm, type RecordedLine } from '../recording/line.ts'
 import { formatReport } from './format-report.ts'
 import { createFactGatherer } from './gather-facts.ts'
-import { parseSpan, type RequestedSpan } from './parse-span.ts'
+
+export type { RequestedSpan }
 
 /**
  * Passes all lines of a recording to `onLine`, from the first one at each call. `text`: why the recording is
@@ -37,8 +39,10 @@ export async function createReport(readLines: ReadLines, given: RequestedSpan, z
   if (!firstPass.ok) return { ...firstPass, isUsageError: false }
   const { swarms, hasState } = swarmTracker.result()
   const recorded = uniteSpans(Array.from(swarms.values(), ({ history }) => history.recorded))
-  if (!hasState && recorded.from === recorded.to) {
-    const text = 'Nothing to report: the recording ends before any data of the swarm'
+  if (recorded.from === recorded.to) {
+    const text = hasState
+      ? `Nothing to report: the recording has only one point in time, ${formatDateTime(recorded.from, zone)}. View it with swarmtop replay`
+      : 'Nothing to report: the recording ends before any data of the swarm'
     return { ok: false, isUsageError: false, text }
   }
   const hasSimulatedTimes = [...swarms.values()].some(({ clock, recorderClock }) => clock !== recorderClock)
@@ -152,10 +156,6 @@ export function withTimeAndSwarm(
     onLine(line, line.at + clock.setBackMs, id)
   }
 }
-
-/** Each run of a simulation is a separate swarm, although runs with the same seed have the same cluster ID. */
-const identifySwarm = ({ clusterId, source, begunAt }: HeaderLine): string =>
-  source.kind === 'simulator' ? `${clusterId} ${begunAt}` : clusterId
 
 const convertHistory = ({ recorded, periods }: VisibilityHistory, clock: DisplayClock): VisibilityHistory => ({
   recorded: toShownSpan(recorded, clock),

@@ -5,6 +5,7 @@ import { benchDay } from './bench-day.ts'
 import { benchFaults } from './bench-faults.ts'
 import { benchLogs } from './bench-logs.ts'
 import { benchLongWatch } from './bench-long-watch.ts'
+import { benchNight } from './bench-night.ts'
 import { benchNodes } from './bench-nodes.ts'
 import { benchOthers } from './bench-others.ts'
 import { benchPlan } from './bench-plan.ts'
@@ -35,6 +36,7 @@ const WHEN_NAMED: Readonly<Record<string, Bench>> = {
     await benchRecording(report)
     await benchReplay(report)
   },
+  night: benchNight,
   plan: benchPlan,
   'what-if': benchWhatIf,
   render: benchRender,

@@ -8,7 +8,7 @@ import type { RecordedEntry, RecordedLine } from '../../source/recording/line.ts
 import { parseLine } from '../../source/recording/parse-line.ts'
 import { totalDurationMs } from '../../source/report/facts.ts'
 import { createFactGatherer } from '../../source/report/gather-facts.ts'
-import type { RequestedSpan } from '../../source/report/parse-span.ts'
+import type { RequestedSpan } from '../../source/report/report.ts'
 import { createReport, type ReadLines, withTimeAndSwarm } from '../../source/report/report.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { apiInfo, apiManager, apiNode, apiService, apiTask, apiTasks, NOW, timeAgo } from '../helpers/builders/api.ts'
@@ -580,7 +580,7 @@ suite('a report', () => {
     link(-3570, { kind: 'live' })
     const whole = await reportOf(lines)
     assert.match(whole, /10:59:39 to 11:00:30, UTC \(50 s\)/)
-    assert.match(whole, /`db` was below target for 15 s/)
+    assert.match(whole, /`db` was below target for at least 15 s/)
     assert.match(whole, /\| No engine answered \| 15 s \| 11:00:15 /)
   })
 
@@ -742,4 +742,12 @@ test('a command whose failure was withdrawn is reported once, as a success', asy
   const report = await reportOf(parsed.map(one => (one.kind === 'line' ? one.line : assert.fail(one.kind))))
   assert.match(report, /`docker stack deploy shop`: `succeeded after all: 2 services run as planned` after 2 s/)
   assert.doesNotMatch(report, /failed/)
+})
+
+test('an exported recording has only one point in time, and therefore no report', async () => {
+  const recording = recordingOf()
+  recording.begin(30)
+  recording.read(30)
+  const reported = await createReport(readingOf(recording.lines), { from: null, to: null }, 'utc')
+  assert.match(reported.text, /^Nothing to report: the recording has only one point in time, 2026-11-21 12:00:30\. /)
 })

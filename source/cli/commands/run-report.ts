@@ -1,14 +1,13 @@
 import { EXIT_INPUT, EXIT_OK, EXIT_USAGE } from '../../basics/exit-codes.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 import type { TimeZone } from '../../dashboard/state/calendar.ts'
-import { openBufferedPipe } from '../../files/buffered-pipe.ts'
 import { showFileProgress } from '../../process/file-progress.ts'
 import { isHeapFull } from '../../process/limit-memory.ts'
 import { failCommand, printMessage } from '../../process/messages.ts'
+import { openSegments } from '../../recording/open-segments.ts'
 import { readRecording } from '../../recording/read-recording.ts'
 import type { LineHandler } from '../../recording/segment-reader.ts'
-import type { RequestedSpan } from '../../report/parse-span.ts'
-import { createReport, type ReadLines, type ReportResult } from '../../report/report.ts'
+import { createReport, type ReadLines, type ReportResult, type RequestedSpan } from '../../report/report.ts'
 import type { ParsedCommand } from '../parser/parsed-command.ts'
 
 /** Prints the report of a recording, and resolves with the exit code. */
@@ -35,7 +34,7 @@ export async function reportRecording(
 ): Promise<RecordingReport> {
   let notices: readonly string[] = []
   const progress = showFileProgress(file)
-  const pipe = await openBufferedPipe(file)
+  await using segments = await openSegments(file)
   let passes = 0
   const readLines: ReadLines = async onLine => {
     const doneShare = passes / PASSES
@@ -49,7 +48,7 @@ export async function reportRecording(
       if (isMemoryShort()) throw new MemoryShortError()
     }
     const onProgress = (share: number, bytes: number) => progress.show(doneShare + share / PASSES, bytes)
-    const read = await readRecording(file, checkMemory, { pipe, onProgress })
+    const read = await readRecording(file, checkMemory, { segments, onProgress })
     if (read.ok) notices = read.notices
     return read
   }

@@ -1,10 +1,7 @@
 import { EXIT_INPUT } from '../../basics/exit-codes.ts'
-import {
-  type DashboardHooks,
-  openRecorder,
-  runOnReplay,
-  runOnSwarm,
-} from '../../dashboard/entry-points/run-on-terminal.ts'
+import type { RecordingSource } from '../../connections/find-source.ts'
+import { openRecorder } from '../../dashboard/entry-points/open-recorder.ts'
+import { type DashboardHooks, runOnReplay, runOnSwarm } from '../../dashboard/entry-points/run-on-terminal.ts'
 import type { Options } from '../../dashboard/options.ts'
 import type { openCast } from '../../demo/cast-recorder.ts'
 import { startWorker } from '../../planning/worker-calls.ts'
@@ -20,13 +17,14 @@ export function startDashboard(
 ): Promise<number> {
   const hooks = { openCast: loadAndOpenCast, onListening, onStarted: saveCompileCache }
   const { source } = options
-  return source.kind === 'recording' ? showRecording(options, source.file, hooks) : showSwarm(options, bundle, hooks)
+  return source.kind === 'recording' ? showRecording(options, source, hooks) : showSwarm(options, bundle, hooks)
 }
 
 async function showSwarm(options: Options, bundle: Bundle | null, hooks: DashboardHooks): Promise<number> {
-  const recording = await openRecorder(options)
-  if (!recording.ok) return failCommand(recording.text, EXIT_INPUT)
-  const { recorder } = recording
+  // An error about the file is printed before the dashboard takes the screen.
+  const recording = options.record && (await openRecorder(options.record))
+  if (recording?.ok === false) return failCommand(recording.text, EXIT_INPUT)
+  const recorder = recording?.recorder ?? null
   const source = await openSource(options.source, { loginPauseMs: Number.POSITIVE_INFINITY })
   if (typeof source === 'number') {
     await recorder?.close()
@@ -36,10 +34,10 @@ async function showSwarm(options: Options, bundle: Bundle | null, hooks: Dashboa
   return runOnSwarm({ options, source, recorder, startPlanWorker, watchInstallation: bundle?.watch }, hooks)
 }
 
-async function showRecording(options: Options, file: string, hooks: DashboardHooks): Promise<number> {
-  const { openReplay } = await import('../../dashboard/entry-points/open-replay.ts')
-  const opened = await openReplay(file)
-  if (!opened.ok) return failCommand(opened.text, EXIT_INPUT)
+async function showRecording(options: Options, source: RecordingSource, hooks: DashboardHooks): Promise<number> {
+  const { openRequestedReplay } = await import('../../dashboard/entry-points/open-replay.ts')
+  const opened = await openRequestedReplay(options, source)
+  if (!opened.ok) return failCommand(opened.text, opened.exitCode)
   return runOnReplay(options, opened.replay, hooks)
 }
 

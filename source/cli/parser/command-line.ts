@@ -324,7 +324,8 @@ function readRecord(flags: Flags): RecordOptions | null {
 }
 
 function readReplay(flags: Flags, [file = '']: readonly string[], environment: NodeJS.ProcessEnv): ParsedCommand {
-  return { kind: 'dashboard', options: { ...readOptions(flags, environment), source: { kind: 'recording', file } } }
+  const source = { kind: 'recording', file, ...(flags.from !== undefined && { from: flags.from }) } as const
+  return { kind: 'dashboard', options: { ...readOptions(flags, environment), source } }
 }
 
 function readReport({ from, to }: Flags, [file = '']: readonly string[]): ParsedCommand {

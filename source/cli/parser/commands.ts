@@ -97,7 +97,7 @@ export const COMMANDS = {
   watch: {
     forms: [
       {
-        usage: '[--on-trouble COMMAND] [--for 30s]',
+        usage: '[--on-trouble COMMAND] [--record FILE]',
         help: 'print a line when a problem has lasted 30 s and when it ends; COMMAND receives the problem as JSON on standard input',
       },
     ],
@@ -166,13 +166,13 @@ export const COMMANDS = {
     page: 'networks',
   },
   replay: {
-    forms: [{ usage: 'FILE', help: 'dashboard of a recording' }],
+    forms: [{ usage: 'FILE [--from TIME]', help: 'dashboard of a recording' }],
     operands: [{ suggestions: RECORDING, valueHint: 'a recording: swarmtop replay FILE' }],
     exitCodes: {
-      about: 'without a terminal: the codes of swarmtop status, for the end of the recording',
+      about: 'without a terminal: the codes of swarmtop status, for --from or the end',
       codes: [[EXIT_INPUT, "can't read the recording"]],
     },
-    example: 'swarmtop replay night.jsonl',
+    example: 'swarmtop replay night.jsonl --from 03:00',
     page: 'recording',
   },
   report: {

@@ -75,14 +75,14 @@ export const FLAGS = {
   record: {
     value: 'FILE',
     suggestions: RECORDING,
-    commands: ['dashboard'],
+    commands: ['dashboard', 'watch'],
     example: 'swarmtop --record FILE',
     valueHint: 'a file, as in --record night.jsonl',
     help: 'record to FILE for replay (.gz compresses)',
   },
   recordSize: {
     value: 'MIB',
-    commands: ['dashboard'],
+    commands: ['dashboard', 'watch'],
     needs: '--record',
     example: 'swarmtop --record night.jsonl --record-size 64',
     help: 'size limit of a recording, 1 to 65536 (default 64, or more if it is larger already); the oldest part is deleted',
@@ -191,7 +191,7 @@ export const FLAGS = {
   },
   from: {
     value: 'TIME',
-    commands: ['report', 'render'],
+    commands: ['replay', 'report', 'render'],
     example: 'swarmtop report FILE --from 12:00',
     valueHint: 'a time, as in --from 12:30, or for a cast --from 10s',
     help: 'start time. In a cast: a duration from its start, like 10s. In a recording: 12:30, a date with a time, or -15m (before the end)',

@@ -6,7 +6,6 @@ import type { Source } from '../../connections/find-source.ts'
 import { UNATTENDED_LOGINS } from '../../connections/log-in.ts'
 import { type StartPlanWorker, startWorker } from '../../planning/worker-calls.ts'
 import { printMessage } from '../../process/messages.ts'
-import type { FlightRecorder } from '../features/history/recorder/flight-recorder.ts'
 import { HEADLESS_LOGIC } from '../headless.ts'
 import type { Options } from '../options.ts'
 import { createPerform } from '../runtime/perform.ts'
@@ -20,6 +19,7 @@ import { createInitialState } from '../state/initial-state.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
 import type { View } from '../state/screen.ts'
 import type { TerminalSize } from '../state/terminal-size.ts'
+import type { StepRecorder } from './open-recorder.ts'
 
 export type EngineConnection = Connection & { readonly engines: Engines }
 
@@ -49,7 +49,7 @@ export function connect(options: {
   readonly ui?: UserInterface
   readonly observe?: Observe
   /** Records the session to a file. Closed with the connection. */
-  readonly recorder?: FlightRecorder | null
+  readonly recorder?: StepRecorder | null
   /** Whether the user can look at earlier readings and deleted tasks. Left out: yes. */
   readonly hasHistory?: boolean
   readonly startPlanWorker?: StartPlanWorker
@@ -127,8 +127,6 @@ export function connect(options: {
     },
   })
   const program = switchPrograms(main)
-  void recorder?.whenFirstWritten.then(() => program.dispatch({ kind: 'recording-started' }))
-  void recorder?.whenStopped.then(text => program.dispatch({ kind: 'recording-stopped', recorder: 'record', text }))
   const close = async () => {
     program.stop()
     // After a crash, `quit` was never performed. Without it, open streams keep the process alive.
@@ -146,7 +144,6 @@ export function connect(options: {
     onFirstFrame: history.start,
     onMemoryShort,
     close,
-    countDeletedBytes: () => recorder?.deletedBytes ?? 0,
   }
 }
 

@@ -1,7 +1,6 @@
-import packageJson from '../../../package.json' with { type: 'json' }
 import type { Source } from '../../connections/find-source.ts'
 import type { StartPlanWorker } from '../../planning/worker-calls.ts'
-import type { FlightRecorder, OpenedRecorder } from '../features/history/recorder/flight-recorder.ts'
+import type { FlightRecorder } from '../features/history/recorder/flight-recorder.ts'
 import { KEY_ACTIONS } from '../input/key-actions.ts'
 import type { Options } from '../options.ts'
 import { firstView } from '../screens/registry.ts'
@@ -25,7 +24,7 @@ type SwarmSession = {
 
 /** Shows a swarm on this terminal until the user quits, and resolves with the exit code. */
 export function runOnSwarm({ watchInstallation, ...session }: SwarmSession, hooks: DashboardHooks): Promise<number> {
-  const { options } = session
+  const { options, recorder } = session
   const externalPrograms = createExternalPrograms()
   const ui = {
     ...terminalSize(),
@@ -35,8 +34,14 @@ export function runOnSwarm({ watchInstallation, ...session }: SwarmSession, hook
     terminal: createTerminalPort(externalPrograms),
   }
   const connection = connect({ ...session, ui })
-  watchInstallation?.(isReplaced => connection.program.dispatch({ kind: 'installation-changed', isReplaced }))
-  return runDashboard(options, connection, externalPrograms, hooks)
+  const { program } = connection
+  void recorder?.whenFirstWritten.then(() => program.dispatch({ kind: 'recording-started' }))
+  void recorder?.whenStopped.then(({ text }) =>
+    program.dispatch({ kind: 'recording-stopped', recorder: 'record', text }),
+  )
+  watchInstallation?.(isReplaced => program.dispatch({ kind: 'installation-changed', isReplaced }))
+  const countDeletedBytes = () => recorder?.deletedBytes ?? 0
+  return runDashboard(options, { ...connection, countDeletedBytes }, externalPrograms, hooks)
 }
 
 /** Like `runOnSwarm`, for a recording. */
@@ -50,13 +55,4 @@ export async function runOnReplay(options: Options, replay: Replay, hooks: Dashb
 function terminalSize(): { readonly columns: number; readonly rows: number } {
   const { columns = 80, rows = 24 } = process.stdout
   return { columns, rows }
-}
-
-/** Called before the dashboard starts, so that an error about the file is printed without a full screen. */
-export async function openRecorder({
-  record,
-}: Options): Promise<OpenedRecorder | { readonly ok: true; readonly recorder: null }> {
-  if (record === null) return { ok: true, recorder: null }
-  const { openFlightRecorder } = await import('../features/history/recorder/flight-recorder.ts')
-  return openFlightRecorder({ ...record, tool: packageJson.version })
 }

@@ -288,6 +288,7 @@ export type PastState = {
   /** `null` until the first moment is found. Until then the screen does not change. */
   readonly moment: PastMoment | null
   readonly outline: PastOutline | null
+  readonly start: ReplayStart
   readonly isPlaying: boolean
   /** Seconds of the past per second of playback. */
   readonly speed: number
@@ -302,6 +303,13 @@ export type PastState = {
   readonly searchText: string
   /** The number of the journal entry that the search found at this moment; `null` at all other moments. */
   readonly foundEntry: number | null
+}
+
+export type ReplayStart = {
+  /** The first moment that a replay shows, by the recorder's clock; `null` for the beginning. */
+  readonly at: number | null
+  /** The recording has earlier segments, which were not read. */
+  readonly hasUnreadPast: boolean
 }
 
 /** `isNewSearch`: the user has just typed this search, so events before the moment count as well as later ones. */

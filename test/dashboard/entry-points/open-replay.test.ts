@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { describe, type TestContext, test } from 'node:test'
 import { SECOND_MS } from '../../../source/basics/time-units.ts'
 import { resolveOptions } from '../../../source/cli/configuration/resolve-options.ts'
-import { connectReplay, openReplay, stateAtReplayEnd } from '../../../source/dashboard/entry-points/open-replay.ts'
+import { connectReplay, openReplay, stateAtMoment } from '../../../source/dashboard/entry-points/open-replay.ts'
 import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
 import { DEFAULT_PREFERENCES } from '../../../source/dashboard/state/initial-state.ts'
 import { NOW } from '../../helpers/builders/api.ts'
@@ -69,7 +69,7 @@ describe('the replay of a recording', () => {
   })
 
   test('ends in the last recorded state, which has no reading if the quorum was lost', async context => {
-    const last = stateAtReplayEnd(OPTIONS, await openText(context, textOf(recordTwoReadings().lines)))
+    const last = stateAtMoment(OPTIONS, await openText(context, textOf(recordTwoReadings().lines)), 'end')
     assert.deepEqual(
       [last.now, last.swarm.reading && verdictOf(last.swarm.reading.cluster)],
       [NOW + SECOND_MS, 'healthy'],
@@ -77,7 +77,10 @@ describe('the replay of a recording', () => {
     const withoutQuorum = recordTwoReadings()
       .pass(SECOND_MS)
       .stand({ kind: 'no-leader', phase: 'no-quorum', since: NOW + SECOND_MS })
-    assert.equal(stateAtReplayEnd(OPTIONS, await openText(context, textOf(withoutQuorum.lines))).swarm.reading, null)
+    assert.equal(
+      stateAtMoment(OPTIONS, await openText(context, textOf(withoutQuorum.lines)), 'end').swarm.reading,
+      null,
+    )
   })
 })
 

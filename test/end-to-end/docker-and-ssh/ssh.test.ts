@@ -95,6 +95,15 @@ test('Through the system’s own ssh', { skip: findSshServerObstacle() }, async 
     assert((await engine.readSwarm(NOBODY_STOPS_IT, NOT_LISTENING)).ok)
   })
 
+  await suite.test('a list of volumes that hangs does not delay a reading', async context => {
+    const asked = Promise.withResolvers<void>()
+    const { endpoint } = await startBehindSsh(context, { '/volumes': () => asked.resolve() })
+    const engine = openForTest(context, endpoint)
+    void engine.fetchResource({ kind: 'volumes' }, NOBODY_STOPS_IT)
+    await asked.promise
+    assert((await engine.readSwarm(NOBODY_STOPS_IT, NOT_LISTENING)).ok)
+  })
+
   await suite.test('closing the engine ends what hangs', async context => {
     const { endpoint } = await startBehindSsh(context, { '/info': () => engine.close() })
     const engine = openForTest(context, endpoint)

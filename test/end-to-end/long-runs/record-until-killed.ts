@@ -8,7 +8,7 @@ async function recordTo(file: string, index: number, first: number): Promise<nev
   const opened = await openFlightRecorder({ file, sizeBytes: 120_000, tool: '0.1.0' })
   assert.ok(opened.ok, opened.ok ? '' : opened.text)
   const { recorder } = opened
-  void recorder.whenStopped.then(text => assert.fail(text))
+  void recorder.whenStopped.then(({ text }) => assert.fail(text))
   const app = recordedApp((event, before, after) => recorder.observe(event, before, after))
   for (let number = first; ; number += 1) {
     app.readNext(readingNumbered(number))

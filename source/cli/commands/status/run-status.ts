@@ -1,8 +1,7 @@
 import { type Clock, SYSTEM_CLOCK } from '../../../basics/clock.ts'
-import { EXIT_INPUT } from '../../../basics/exit-codes.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import { formatJsonOutput } from '../../../basics/visible-text.ts'
-import type { Source } from '../../../connections/find-source.ts'
+import type { RecordingSource, Source } from '../../../connections/find-source.ts'
 import { connect, type EngineConnection } from '../../../dashboard/entry-points/connect.ts'
 import type { Options } from '../../../dashboard/options.ts'
 import { addressUseOf, knownNetworksOf } from '../../../dashboard/state/address-use.ts'
@@ -43,16 +42,16 @@ export async function runStatus(
   return printVerdict(state, findReadingSource(state), { asJson, ...readTextOptions(options) })
 }
 
-/** Prints the status at the end of a recording, for a replay without a terminal. */
-export async function printEndOfRecording(options: Options, file: string): Promise<number> {
-  const { stateAtReplayEnd, openReplay } = await import('../../../dashboard/entry-points/open-replay.ts')
-  const opened = await openReplay(file)
-  if (!opened.ok) return failCommand(opened.text, EXIT_INPUT)
+/** Prints the status at the time of `--from`, or else at the end of a recording, for a replay without a terminal. */
+export async function printRecordedStatus(options: Options, recording: RecordingSource): Promise<number> {
+  const { stateAtMoment, openRequestedReplay } = await import('../../../dashboard/entry-points/open-replay.ts')
+  const opened = await openRequestedReplay(options, recording)
+  if (!opened.ok) return failCommand(opened.text, opened.exitCode)
   const { replay } = opened
   for (const notice of replay.notices) if (!replay.printedNotices.has(notice)) printMessage(notice)
-  const last = stateAtReplayEnd(options, replay)
-  const source = { kind: 'recording', name: `${replay.name} at ${new Date(last.now).toISOString()}` } as const
-  return printVerdict(last, source, { asJson: false, ...readTextOptions(options) })
+  const state = stateAtMoment(options, replay, recording.from === undefined ? 'end' : 'start')
+  const source = { kind: 'recording', name: `${replay.name} at ${new Date(state.now).toISOString()}` } as const
+  return printVerdict(state, source, { asJson: false, ...readTextOptions(options) })
 }
 
 /** A verdict from before a pause is outdated. */

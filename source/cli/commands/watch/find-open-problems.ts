@@ -129,6 +129,7 @@ function findProblems(
       summary: joinSummary(maintenance, ...listSummaryClauses(all, state, blockers, cluster)),
       minDurationMs: findMinDurationMs(all, entry, state),
       ...(entry !== undefined && judgeFailures(kinds, entry)),
+      ...(subject.kind === 'node' && judgeNodeLoss(kinds)),
       ...(cause && { causeKey: nodeKey(cause.node.id) }),
     }
   })
@@ -153,6 +154,20 @@ function judgeFailures(
   const hasFailed = keepsFailing || isStuck || entry.slots.some(slot => judgeSlot(slot) === 'failing')
   return { hasTaskStuckOnError: isStuck, keepsFailing, coversFailures: hasFailed || isReplacingTasks(entry) }
 }
+
+/** The loss of a node is news only to an alert that was about its engine alone, and only once. */
+function judgeNodeLoss(kinds: readonly ProblemKind[]): Pick<OpenProblem, 'keepsFailing' | 'coversFailures'> {
+  if (kinds.every(kind => ENGINE_KINDS.has(kind))) return {}
+  return { keepsFailing: kinds.some(kind => LOSS_KINDS.has(kind)), coversFailures: true }
+}
+
+const ENGINE_KINDS: ReadonlySet<ProblemKind> = new Set(['engine-restarted', 'agent-stuck'])
+const LOSS_KINDS: ReadonlySet<ProblemKind> = new Set([
+  'node-down',
+  'node-unready',
+  'manager-down',
+  'manager-unreachable',
+])
 
 /** Whether the problem is the tip about a node that does not report its tasks. An unreachable manager needs no second line. */
 function isSilentNode({ object, kinds }: SwarmProblem, { nodeById, quorum }: Cluster): boolean {

@@ -29,9 +29,12 @@ export type OpenProblem = {
   readonly needsOwnAlert?: boolean
   /** An error holds a task of the service. It can appear minutes after an alert that read like a slow start. */
   readonly hasTaskStuckOnError?: boolean
-  /** The service has a crash loop, a paused update, or a crashed task that Swarm does not restart. */
+  /** The service has a crash loop, a paused update, or a crashed task that Swarm does not restart. The node is down or unreachable. */
   readonly keepsFailing?: boolean
-  /** A task has failed, or an update is starting new ones. Failures that follow are then no news. */
+  /**
+   * Failures that follow are no news: a task has failed, an update is starting new ones, or a node's problem is not only
+   * its engine. `false` makes them news again.
+   */
   readonly coversFailures?: boolean
 }
 
@@ -53,7 +56,7 @@ export type Observation = {
   readonly data: 'current' | 'resumed' | 'missing'
 }
 
-/** Something to report. `worse`: a degraded object has become critical, or a service has a new cause. */
+/** Something to report. `worse`: a degraded object has become critical, or it has a new cause. */
 export type ProblemChange = {
   readonly event: 'begin' | 'worse' | 'end'
   /** For `end`: as it was reported before, unless it has an end text. */
@@ -119,7 +122,7 @@ type Followed = {
   /** The object's problem as last seen with each severity. */
   readonly latest: Readonly<Partial<Record<AlertSeverity, OpenProblem>>>
   readonly reported: OpenProblem | null
-  /** A message has covered the failures of the service. They are news again after they have ended. */
+  /** A message has covered the failures of the object. They are news again after they have ended. */
   readonly areFailuresReported: boolean
 }
 
@@ -163,7 +166,7 @@ function follow(
   }
 }
 
-/** Whether a task has become stuck on an error, or tasks keep failing while the alert is about something else. */
+/** Whether a task has become stuck on an error, or the object keeps failing while its alert is about something else. */
 function isNewCause(problem: OpenProblem, { failing, reported, areFailuresReported }: Followed): boolean {
   if (problem.hasTaskStuckOnError && !reported?.hasTaskStuckOnError) return true
   return problem.keepsFailing === true && failing?.isReported === true && !areFailuresReported

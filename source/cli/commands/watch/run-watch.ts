@@ -4,6 +4,9 @@ import { formatDuration, parseDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
 import { connect } from '../../../dashboard/entry-points/connect.ts'
+import { openRecorder, type StepRecorder } from '../../../dashboard/entry-points/open-recorder.ts'
+import type { RecordOptions } from '../../../dashboard/options.ts'
+import { exitOnSignals } from '../../../process/exit-process.ts'
 import { watchMemory } from '../../../process/limit-memory.ts'
 import { formatMessage } from '../../../process/messages.ts'
 import type { ParsedCommand } from '../../parser/parsed-command.ts'
@@ -13,6 +16,7 @@ import { createDescriptorWriter } from './descriptor-writer.ts'
 import { createProblemFinder } from './find-open-problems.ts'
 import { followProblems } from './follow-problems.ts'
 import { paceHeartbeat } from './heartbeat.ts'
+import { keepRecording } from './keep-recording.ts'
 import { AlertQueue, type Attempt } from './queue-alerts.ts'
 import { runShellCommand } from './run-command.ts'
 
@@ -22,11 +26,11 @@ import { runShellCommand } from './run-command.ts'
  */
 export function runWatch(
   { command, forMs, retryMs, heartbeat }: ParsedCommand & { kind: 'watch' },
-  { options, source }: SourceContext,
+  { options, source, removeSignalHandlers }: SourceContext,
 ): void {
   const write = createDescriptorWriter(1, code => {
-    // Without a command, nothing is left to do when nothing reads the lines.
-    if (code === 'EPIPE' && command === null) process.exit()
+    // Without a command or a recording, nothing is left to do when nothing reads the lines.
+    if (code === 'EPIPE' && command === null && options.record === null) process.exit()
   })
   const print = (line: string) => write(`${visibleText(line, options.isAscii)}\n`)
   const queue = command === null ? null : createQueue(command, retryMs)
@@ -38,7 +42,15 @@ export function runWatch(
   warnOfTime('--on-trouble', command, 'To delay alerts, use --for')
   warnOfTime('--heartbeat', heartbeat, 'It runs that command once a minute')
   print(`${new Date().toISOString()} watching ${source.name}`)
-  const { program } = connect({ options, source, hasHistory: false })
+  const recorder = options.record && startRecording(options.record)
+  const { program } = connect({ options, source, recorder, hasHistory: false })
+  if (recorder !== null) {
+    removeSignalHandlers()
+    exitOnSignals(() => {
+      program.stop()
+      return recorder.close()
+    })
+  }
   watchMemory()
   program.subscribe(state => {
     const observation = observe(state, SYSTEM_CLOCK.monotonicNow())
@@ -66,6 +78,9 @@ function warnOfTime(flag: string, command: string | null, hint: string): void {
   if (command !== null && parseDuration(command) !== null)
     printError(`${flag} takes a command, not a time such as ${command}. ${hint}`)
 }
+
+const startRecording = (record: RecordOptions): StepRecorder =>
+  keepRecording({ file: record.file, open: () => openRecorder(record), clock: SYSTEM_CLOCK, print: printError })
 
 const createQueue = (command: string, retryMs: number): AlertQueue =>
   new AlertQueue({

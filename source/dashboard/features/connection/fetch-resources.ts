@@ -65,6 +65,12 @@ export function onResourceFetched(state: State, key: string, requestId: number, 
   return withResource(state, { ...resource, requestId: null, value, receivedAt: state.now, problem: null })
 }
 
+/** Stores only the answers that the doctor needs. The recorder takes the others from the event, and one has the join tokens. */
+export function onResourceFetchedWithoutScreen(state: State, key: string, requestId: number, value: unknown): State {
+  const isNeeded = DOCTOR_RESOURCES.some(ref => resourceKey(ref) === key)
+  return onResourceFetched(state, key, requestId, isNeeded ? value : null)
+}
+
 export function onFetchFailed(state: State, key: string, requestId: number, problem: EngineProblem): State {
   const resource = state.swarm.resources[key]
   return resource?.requestId === requestId ? withResource(state, { ...resource, requestId: null, problem }) : state

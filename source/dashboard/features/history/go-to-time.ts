@@ -36,7 +36,7 @@ function goToTime(state: State, text: string): Step {
     return warn(state, `"${text}" is not a time: try 12:03, 12:03:11, -10m, start or end`)
   }
   const moved = lookBackTo(withPast(state, PAUSED), { kind: 'time', at })
-  const warning = state.past?.outline == null ? null : explainOutside(state.past.outline, at)
+  const warning = explainOutside(state, at)
   return warning === null ? moved : andThen(moved, next => stay(notify(next, 'info', warning)))
 }
 

@@ -7,7 +7,7 @@ import type { JournalEntry } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 import { continuePlayback } from './playback.ts'
 import { changePresent } from './present.ts'
-import { seek, withPast } from './seek.ts'
+import { findStartTarget, seek, withPast } from './seek.ts'
 
 /**
  * Whether the event concerns the moment on the screen: user input and the results of seeks. All other events concern
@@ -36,11 +36,11 @@ export function updateLiveState(state: State, apply: (present: State) => Step): 
   return andThen(changePresent(state, apply), next => stay(notifyUrgentEvent(next, before)))
 }
 
-/** Removes an old notice and continues playback. A new replay starts at its first moment. */
+/** Removes an old notice and continues playback. A new replay goes to its start. */
 export function onPastTicked(state: State): Step {
   const { past } = state
   const isNewReplay = past !== null && past.live === null && past.moment === null && past.pendingSeek === null
-  const started = isNewReplay ? seek(state, { kind: 'first' }) : stay(state)
+  const started = isNewReplay ? seek(state, findStartTarget(past.start)) : stay(state)
   return andThen(started, next => continuePlayback(dropOldNotice(next)))
 }
 

@@ -3,7 +3,7 @@ import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { State } from '../../state/state.ts'
 import { returnToNow } from './present.ts'
-import { seek, withPast } from './seek.ts'
+import { findUnrecordedPeriod, seek, withPast } from './seek.ts'
 
 const PLAYBACK_SPEEDS = [1, 2, 5, 10, 20, 50, 100] as const
 
@@ -41,7 +41,7 @@ export function continuePlayback(state: State): Step {
     return stay(state)
   if (isAtEnd(state)) return stay(endPlayback(state))
   const at = state.now + (past.realNow - past.momentShownAt) * past.speed
-  const gap = past.outline?.periods.find(({ kind, from, to }) => kind === 'unseen' && from <= at && at < to)
+  const gap = past.outline === null ? undefined : findUnrecordedPeriod(past.outline, at)
   if (gap === undefined) return seek(state, { kind: 'time', at })
   return seek(notify(state, 'info', `Skipped ${formatShortDuration(gap.to - gap.from)} (not recorded)`), {
     kind: 'time',

@@ -1,3 +1,4 @@
+import { formatShortDuration } from '../../../basics/durations.ts'
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ApiReading } from '../../../swarm/api/info.ts'
@@ -13,10 +14,10 @@ import { describeEntry } from '../../state/journal-text.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { NO_MAINTENANCE } from '../../state/maintenance.ts'
 import { NO_NODE_REQUESTS } from '../../state/node-requests.ts'
-import type { PastMoment, PastOutline, Reading, Resource, SeekTarget } from '../../state/observations.ts'
+import type { PastMoment, PastOutline, PastPeriod, Reading, Resource, SeekTarget } from '../../state/observations.ts'
 import { NO_OPERATIONS } from '../../state/operations.ts'
 import type { View } from '../../state/screen.ts'
-import type { PastState, PendingSeek, SeekRequest, State, SwarmState } from '../../state/state.ts'
+import type { PastState, PendingSeek, ReplayStart, SeekRequest, State, SwarmState } from '../../state/state.ts'
 import { recallTask, type TaskHistory } from '../../state/task-history.ts'
 import { returnToNow } from './present.ts'
 
@@ -31,11 +32,17 @@ export function lookBack(state: State): State {
 }
 
 /** Starts the replay of a recording, which has no live state. */
-export function beginReplay(state: State): State {
-  return { ...state, past: { ...INITIAL_PAST, live: null, ...initialClock(state) } }
+export function beginReplay(state: State, start: ReplayStart = AT_BEGINNING): State {
+  return { ...state, past: { ...INITIAL_PAST, live: null, start, ...initialClock(state) } }
 }
 
+const AT_BEGINNING: ReplayStart = { at: null, hasUnreadPast: false }
+
+export const findStartTarget = ({ at }: ReplayStart): SeekTarget =>
+  at === null ? { kind: 'first' } : { kind: 'time', at }
+
 const INITIAL_PAST = {
+  start: AT_BEGINNING,
   moment: null,
   outline: null,
   isPlaying: false,
@@ -108,15 +115,32 @@ export function onMomentFound(state: State, requestId: number, moment: PastMomen
     foundEntry,
   })
   const isReplayStart = past.live === null && past.moment === null && next.ui.navigation.notice === null
-  return seekNext(isReplayStart ? showPlaybackKeys(next) : notifyIfOutside(next, past, outline))
+  return seekNext(warnIfUnrecorded(isReplayStart ? showPlaybackKeys(next) : notifyIfOutside(next, past), outline))
 }
 
+/** The screen can only show the last data before a time that was not recorded. */
+function warnIfUnrecorded(state: State, outline: PastOutline): State {
+  const gap = findUnrecordedPeriod(outline, state.now)
+  if (gap === undefined) return state
+  const age = formatShortDuration(state.now - gap.from)
+  return notify(state, 'warning', `Nothing was recorded at this time: the data is ${age} older`)
+}
+
+export const findUnrecordedPeriod = ({ periods }: PastOutline, at: number): PastPeriod | undefined =>
+  periods.find(({ kind, from, to }) => kind === 'unseen' && from < at && at < to)
+
 /** The entered time can only be checked after the first answer, which shows how far the history goes back. */
-function notifyIfOutside(state: State, { outline: knownOutline, pendingSeek }: PastState, outline: PastOutline): State {
+function notifyIfOutside(state: State, { outline: knownOutline, pendingSeek, start }: PastState): State {
+  if (pendingSeek?.target.kind === 'first' && start.hasUnreadPast)
+    return notify(state, 'info', mentionUnreadPast(state, 'The replay begins here'))
   if (knownOutline !== null || pendingSeek?.target.kind !== 'time') return state
-  const text = explainOutside(outline, pendingSeek.target.at)
+  const text = explainOutside(state, pendingSeek.target.at)
   return text === null ? state : notify(state, 'info', text)
 }
+
+/** For a message about the time before the beginning. */
+const mentionUnreadPast = ({ past }: State, text: string): string =>
+  past?.start.hasUnreadPast ? `${text}. To open more, use an earlier --from` : text
 
 /**
  * The newest entry whose text contains the search text. If the moment was found by a name that is not part of the text,
@@ -145,14 +169,15 @@ export function onMomentNotFound(state: State, requestId: number, text: string):
   const { target, isNewSearch } = past.pendingSeek
   const stopped = withPast(state, { pendingSeek: null, queuedSeeks: [], isPlaying: false })
   if (isNewSearch && target.kind === 'find') return continueSearch(stopped, target, text)
-  return stay(notifyNotFound(stopped, text))
+  const isBackwards = 'direction' in target && target.direction === -1
+  return stay(notifyNotFound(stopped, isBackwards ? mentionUnreadPast(state, text) : text))
 }
 
 /** A new search covers the time after the moment, then the time before it, then the moment itself. */
 function continueSearch(state: State, target: SeekTarget & { readonly kind: 'find' }, text: string): Step {
   const { now } = state
   if (target.from !== now) {
-    return stay(notifyNotFound(state, `No event contains "${target.text}"`))
+    return stay(notifyNotFound(state, mentionUnreadPast(state, `No event contains "${target.text}"`)))
   }
   if (target.direction === 1) {
     return seek(notify(state, 'info', `${text}. This is the last one before.`), { ...target, direction: -1 }, true)
@@ -193,7 +218,8 @@ function showPlaybackKeys(state: State): State {
     keyHint(state, 'filter', key => `${key} find`),
     ':at go to a time',
   ]
-  return notify(state, 'info', `Paused at the beginning   ${keys.filter(Boolean).join('  ')}`)
+  const place = state.past?.start.at === null ? ' at the beginning' : ''
+  return notify(state, 'info', `Paused${place}   ${keys.filter(Boolean).join('  ')}`)
 }
 
 /** Replaces everything observed with the data of the moment. The user's views stay as they are. */
@@ -292,12 +318,15 @@ function parseResourceKey(key: string): ResourceRef {
 }
 
 /**
- * Says that a time is outside the recorded period; `null` inside. The bar shows whole seconds, so the start and the end
- * as displayed count as inside.
+ * Says that a time is outside the recorded period; `null` inside, or while that is unknown. The bar shows whole seconds,
+ * so the start and the end as displayed count as inside.
  */
-export function explainOutside({ from, to, clock }: PastOutline, at: number): string | null {
+export function explainOutside(state: State, at: number): string | null {
+  if (state.past?.outline == null) return null
+  const { from, to, clock } = state.past.outline
   const shown = toDisplayTime(clock, at)
-  if (at < from && shown < floorToSecond(toDisplayTime(clock, from))) return 'That is before the beginning'
+  if (at < from && shown < floorToSecond(toDisplayTime(clock, from)))
+    return mentionUnreadPast(state, 'That is before the beginning')
   return at > to && shown > toDisplayTime(clock, to) ? 'That is after the end' : null
 }
 

@@ -186,3 +186,38 @@ describe('a flapping node', () => {
     assert.deepEqual([seen.pass(60, 5).alerts, seen.screen().includes('was down')], [[], false])
   })
 })
+
+describe('a node whose alert is about its engine', () => {
+  /** The tasks need five minutes to start, so the alert about a restart stays open. node3 is a manager, node4 a worker. */
+  function restart(context: TestContext, node: string): Onlookers {
+    const swarm = simulatedSwarm({ workers: 1, images: { 'agent:1': { startMs: [300_000, 300_000] } } })
+    for (const name of ['agent', 'proxy']) swarm.create(serviceSpec(name, { image: 'agent:1', replicas: 'global' }))
+    swarm.pass(400_000)
+    return switchOff(new Onlookers(context, swarm).pass(5, 5), node, 'kill', 1).pass(60, 5)
+  }
+
+  function switchOff(seen: Onlookers, node: string, action: string, seconds: number): Onlookers {
+    seen.swarm.strike(node, action)
+    seen.pass(seconds, Math.min(5, seconds)).swarm.strike(node, 'start')
+    return seen
+  }
+
+  const listAlerts = ({ notices }: Onlookers, node: string) =>
+    notices.map(({ alert }) => alert).filter(({ object }) => object === `node ${node}`)
+
+  for (const node of ['node3', 'node4']) {
+    test(`gets one worse when ${node} then stays down, and none for its next outage`, context => {
+      const seen = switchOff(restart(context, node), node, 'poweroff', 120)
+      const [begin, worse, ...others] = listAlerts(seen, node)
+      assert.deepEqual([begin.kinds, worse.event, worse.id, others], [['engine-restarted'], 'worse', begin.id, []])
+      assert.match(worse.text, /is down/)
+      switchOff(seen.pass(10, 5), node, 'poweroff', 120)
+      assert.equal(listAlerts(seen, node).filter(({ event }) => event === 'worse').length, 1)
+    })
+  }
+
+  test('gets none for an outage that is shorter than --for', context => {
+    const seen = switchOff(restart(context, 'node4'), 'node4', 'poweroff', 30).pass(60, 5)
+    assert.ok(listAlerts(seen, 'node4').every(({ event }) => event !== 'worse'))
+  })
+})

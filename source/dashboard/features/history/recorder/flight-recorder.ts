@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises'
 import { createGzip } from 'node:zlib'
 import { formatMemory } from '../../../../basics/amounts.ts'
 import { runInSteps } from '../../../../basics/steps.ts'
-import { explainFileError, explainWriteError } from '../../../../files/file-error.ts'
+import { explainWriteError } from '../../../../files/file-error.ts'
 import { type RecordedLine, serializeLine } from '../../../../recording/line.ts'
 import { lockRecording, type RecordingLock } from '../../../../recording/recording-lock.ts'
 import { isCompressedName, type OpenFile, SegmentChain } from '../../../../recording/segment-chain.ts'
@@ -22,16 +22,21 @@ export type FlightRecorder = {
   readonly whenWritten: () => Promise<void>
   /** Writes the remaining lines and closes the file. Gives up after `limitMs`, by default `CLOSE_LIMIT_MS`. */
   readonly close: (limitMs?: number) => Promise<void>
-  /** Resolves with a message for the user when recording has to stop, for example because the disk is full. */
-  readonly whenStopped: Promise<string>
+  /** Resolves when recording has to stop, for example because the disk is full. */
+  readonly whenStopped: Promise<RecordingFailure>
   /** The size of the old parts that were deleted to keep the limit. */
   readonly deletedBytes: number
 }
 
 export type OpenedRecorder =
-  | { readonly ok: true; readonly recorder: FlightRecorder }
-  /** `text`: why recording to this file is not possible, in one sentence. */
-  | { readonly ok: false; readonly text: string }
+  { readonly ok: true; readonly recorder: FlightRecorder } | ({ readonly ok: false } & RecordingFailure)
+
+export type RecordingFailure = {
+  /** Why recording is not possible, in one sentence. */
+  readonly text: string
+  /** The same for failures with one cause, whether they prevent the start or stop the recording. */
+  readonly cause: string
+}
 
 /**
  * Creates a recording, or continues an existing one, even one of another swarm: each run has its own header. Refuses a
@@ -50,15 +55,16 @@ export async function openFlightRecorder(options: {
   let lock: RecordingLock | null = null
   try {
     const locked = await lockRecording(file, options.openFile)
-    if (!locked.ok) return locked
+    if (!locked.ok) return { ...locked, cause: 'lock' }
     lock = locked.lock
     const opened = await SegmentChain.open({ ...options, owner: locked.owner })
     if (opened.ok) return { ok: true, recorder: new Recorder(options, opened.chain, lock) }
     await lock.release()
-    return opened
+    return { ...opened, cause: opened.text }
   } catch (error) {
     await lock?.release()
-    return { ok: false, text: `Can't record to ${file}: ${explainWriteError(error)}` }
+    const cause = explainWriteError(error)
+    return { ok: false, text: `Can't record to ${file}: ${cause}`, cause }
   }
 }
 
@@ -71,12 +77,13 @@ class Recorder implements FlightRecorder {
   readonly #chain: SegmentChain
   readonly #lock: RecordingLock
   readonly #firstWritten = Promise.withResolvers<void>()
-  readonly #stopped = Promise.withResolvers<string>()
+  readonly #stopped = Promise.withResolvers<RecordingFailure>()
   readonly #lineBuilder: LineBuilder
   readonly #renewTimer: NodeJS.Timeout
   #hasWritten = false
   #isStopped = false
   #renewedAt = Date.now()
+  #renewal: Promise<boolean> | null = null
 
   constructor(
     { file, tool }: { readonly file: string; readonly tool: string },
@@ -98,7 +105,7 @@ class Recorder implements FlightRecorder {
     return this.#firstWritten.promise
   }
 
-  get whenStopped(): Promise<string> {
+  get whenStopped(): Promise<RecordingFailure> {
     return this.#stopped.promise
   }
 
@@ -128,20 +135,24 @@ class Recorder implements FlightRecorder {
     await this.#release()
   }
 
+  /** One renewal runs at a time. On a disk that hangs, each would block a thread, and host names need one too. */
   async #renewLock(): Promise<void> {
     this.#renewedAt = Date.now()
-    if ((await this.#lock.renew()) || this.#isStopped) return
+    this.#renewal ??= this.#lock.renew()
+    const isHeld = await this.#renewal
+    this.#renewal = null
+    if (isHeld || this.#isStopped) return
     this.#isStopped = true
     clearInterval(this.#renewTimer)
     await this.#chain.abandon().catch(() => {})
-    this.#stopped.resolve(`${this.#stopMessage()}: another swarmtop is recording to it`)
+    this.#stopped.resolve({ text: `${this.#stopMessage()}: another swarmtop is recording to it`, cause: 'lock' })
   }
 
   async #release(): Promise<void> {
     this.#isStopped = true
     clearInterval(this.#renewTimer)
     await this.#chain.close().catch(() => {})
-    await this.#lock.release().catch(() => {})
+    await this.#lock.release()
   }
 
   async #writeBatch(batch: LineBatch): Promise<void> {
@@ -180,23 +191,25 @@ class Recorder implements FlightRecorder {
   }
 
   /** Begins with the solution, because a narrow terminal cuts off the end. */
-  #explainSizeLimit(bytes: number): string {
+  #explainSizeLimit(bytes: number): RecordingFailure {
     const takes = `one state of this swarm takes ${formatMemory(bytes)}, and two must fit`
-    return `Recording needs --record-size ${requiredMib(bytes)}: ${takes}. ${this.#stopMessage()}`
+    const text = `Recording needs --record-size ${requiredMib(bytes)}: ${takes}. ${this.#stopMessage()}`
+    return { text, cause: 'size' }
   }
 
-  #explainStop(error: unknown): string {
-    return `${this.#stopMessage()}: ${explainFileError(error)}`
+  #explainStop(error: unknown): RecordingFailure {
+    const cause = explainWriteError(error)
+    return { text: `${this.#stopMessage()}: ${cause}`, cause }
   }
 
   #stopMessage(): string {
     return `${this.#hasWritten ? 'Stopped recording' : 'Not recording'} to ${this.#file}`
   }
 
-  async #stop(text: string): Promise<void> {
+  async #stop(failure: RecordingFailure): Promise<void> {
     if (this.#isStopped) return
     await this.#release()
-    this.#stopped.resolve(text)
+    this.#stopped.resolve(failure)
   }
 }
 

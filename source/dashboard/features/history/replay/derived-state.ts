@@ -64,8 +64,11 @@ export class DerivedStateBuilder {
     return this.#state
   }
 
-  reset(at: number): void {
-    this.#state = initialDerivedState(at)
+  /** `keepsTasks`: the run continues the history of the slots. Its first reading then shows their events as earlier ones. */
+  beginRun(at: number, keepsTasks: boolean): void {
+    const taskHistory = keepsTasks ? { ...this.#state.taskHistory, firstServices: null } : NO_TASK_HISTORY
+    this.#state = { ...initialDerivedState(at), taskHistory }
+    this.#mayAwaitNode = true
   }
 
   setLink(link: DerivedState['link']): void {

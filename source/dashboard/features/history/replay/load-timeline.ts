@@ -41,7 +41,7 @@ type LoadedTimeline =
   | { readonly ok: true; readonly timeline: Timeline; readonly notices: readonly string[] }
   | { readonly ok: false; readonly text: string }
 
-export type LoadOptions = Pick<ReadOptions, 'onProgress'> & {
+export type LoadOptions = Pick<ReadOptions, 'onProgress' | 'segments'> & {
   /** Default: unlimited memory. */
   readonly memory?: MemoryLimit
   /** The number of characters between two memory checks. */
@@ -78,7 +78,7 @@ const PLANNED_SHARES = [0.7, 1.2]
  */
 async function readTimeline(
   file: string,
-  { memory = UNLIMITED, checkEvery = 4 * MIB, onProgress = () => {} }: LoadOptions,
+  { memory = UNLIMITED, checkEvery = 4 * MIB, onProgress = () => {}, segments }: LoadOptions,
   skippedShare = 0,
   accept: (need: MemoryNeed, from: number) => boolean = () => true,
 ): Promise<LoadedTimeline> {
@@ -104,7 +104,7 @@ async function readTimeline(
     share = readShare
     onProgress(readShare, totalBytes)
   }
-  const result = await readRecording(file, addLine, { onProgress: onRead, skippedShare })
+  const result = await readRecording(file, addLine, { onProgress: onRead, skippedShare, segments })
   if (!result.ok) return result
   const notices = isWhole ? result.notices : [explainDropped(timeline.outline().from), ...result.notices]
   return { ok: true, timeline, notices }

@@ -1,5 +1,11 @@
 import { assertNever } from '../../../../basics/assert-never.ts'
-import type { ReadingFacts, RecordedLine, RecordedState } from '../../../../recording/line.ts'
+import {
+  type HeaderLine,
+  identifySwarm,
+  type ReadingFacts,
+  type RecordedLine,
+  type RecordedState,
+} from '../../../../recording/line.ts'
 import { diffJson, type Patch } from '../../../../recording/patch.ts'
 import {
   type OtherResources,
@@ -24,8 +30,7 @@ export class ReplayState {
   /** The total time by which the recorder's clock has been set back. */
   setBackMs = 0
   readingCount = 0
-  #runStartedAt: number | null = null
-  #intervalMs = 0
+  #header: HeaderLine | null = null
   #swarm: RecordedSwarm | null = null
   #facts: (ReadingFacts & { readonly receivedAt: number }) | null = null
   /** When each of the other resources was last read. */
@@ -51,8 +56,7 @@ export class ReplayState {
     const copy = new ReplayState(this.at, this.#shareDerived())
     copy.setBackMs = this.setBackMs
     copy.readingCount = this.readingCount
-    copy.#runStartedAt = this.#runStartedAt
-    copy.#intervalMs = this.#intervalMs
+    copy.#header = this.#header
     copy.#swarm = this.#swarm?.copy() ?? null
     copy.#facts = this.#facts
     copy.#resourceReadAt = this.#resourceReadAt
@@ -87,9 +91,9 @@ export class ReplayState {
     this.#moveClock(line.at)
     switch (line.kind) {
       case 'header':
-        if (this.#runStartedAt !== null && this.#runStartedAt !== line.begunAt) this.#reset()
-        this.#runStartedAt = line.begunAt
-        this.#intervalMs = line.intervalMs
+        if (this.#header !== null && this.#header.begunAt !== line.begunAt)
+          this.#beginRun(isSameSwarm(this.#header, line))
+        this.#header = line
         return
       case 'full':
         this.#applyReading(() => this.#load(line.state), line.reading)
@@ -151,14 +155,15 @@ export class ReplayState {
     this.#resources = null
   }
 
-  /** Starts from nothing, as the dashboard did when this run began. */
-  #reset(): void {
-    this.#builder?.reset(this.at)
+  /** Starts from nothing, as the dashboard did when this run began. The slots of the same swarm keep their history. */
+  #beginRun(isContinued: boolean): void {
+    this.#builder?.beginRun(this.at, isContinued)
+    this.#resourceReadAt = {}
+    this.#resources = null
+    if (isContinued) return
     this.#swarm = null
     this.#facts = null
-    this.#resourceReadAt = {}
     this.#reading = null
-    this.#resources = null
   }
 
   #load(state: RecordedState): SwarmDifference {
@@ -184,7 +189,8 @@ export class ReplayState {
     this.#facts = facts
     this.#reading = null
     this.readingCount += 1
-    this.#builder?.addReading({ ...difference, swarm, before, facts, sinceLastMs, intervalMs: this.#intervalMs })
+    const intervalMs = this.#header?.intervalMs ?? 0
+    this.#builder?.addReading({ ...difference, swarm, before, facts, sinceLastMs, intervalMs })
   }
 
   #applyResource(patch: Patch): void {
@@ -204,5 +210,7 @@ export class ReplayState {
     this.#resourceReadAt = { ...this.#resourceReadAt, ...Object.fromEntries(read.map(([name]) => [name, this.at])) }
   }
 }
+
+const isSameSwarm = (before: HeaderLine, after: HeaderLine): boolean => identifySwarm(before) === identifySwarm(after)
 
 const NOT_COMPARED: SwarmDifference = { tasks: { removed: [], added: [], changed: [] }, haveNodesChanged: true }

@@ -270,6 +270,16 @@ test('restarts do not raise the default limit', async context => {
   }
 })
 
+test('a restart does not raise the default limit if the newest segment has just become full', async context => {
+  const file = folderWith(context)('night.jsonl')
+  const options = { sizeBytes: 100_000, canRaiseSize: true }
+  await recordReadings(file, 150, options)
+  for (let run = 0; run < 12; run += 1) {
+    const { bytes } = await recordReadings(file, 2, options)
+    assert.ok(bytes <= 100_000, `${bytes} bytes after run ${run}`)
+  }
+})
+
 function sizesOf(file: string): readonly number[] {
   const folder = dirname(file)
   return readdirSync(folder)
@@ -429,7 +439,7 @@ test('a file that replaces the recording while it is being opened is not changed
       return open(name, flags, mode)
     }
     const opened = await openFlightRecorder({ file, sizeBytes: MIB, tool: '0.1.0', openFile })
-    assert.deepEqual(opened, { ok: false, text: `Can't record to ${file}: ${why}` })
+    assert.deepEqual(opened, { ok: false, text: `Can't record to ${file}: ${why}`, cause: why })
     assert.equal(readFileSync(path('diary'), 'utf8'), 'Dear diary,\n')
     assert.equal(statSync(path('diary')).mode & 0o777, 0o644)
     rmSync(file)
@@ -521,7 +531,7 @@ for (const name of ['night.jsonl', 'night.jsonl.gz']) {
     const before = readFileSync(path(name))
     context.mock.timers.tick(15_000)
     const text = `Stopped recording to ${path(name)}: another swarmtop is recording to it`
-    assert.equal(await recorder.whenStopped, text)
+    assert.equal((await recorder.whenStopped).text, text)
     app.readNext(webReading(3, 2))
     await recorder.close()
     assert.deepEqual(readFileSync(path(name)), before)
@@ -539,7 +549,7 @@ for (const name of ['night.jsonl', 'night.jsonl.gz']) {
     context.mock.timers.setTime(NOW + 600_000)
     app.readNext(webReading(3, 2))
     await recorder.close()
-    assert.match(await recorder.whenStopped, /another swarmtop is recording to it$/)
+    assert.match((await recorder.whenStopped).text, /another swarmtop is recording to it$/)
     assert.deepEqual(readFileSync(path(name)), before)
   })
 }
@@ -551,7 +561,7 @@ test('recording stops with a message when the file is deleted', async context =>
   await recorder.whenWritten()
   rmSync(file)
   app.readNext()
-  assert.equal(await recorder.whenStopped, `Stopped recording to ${file}: the file was deleted`)
+  assert.equal((await recorder.whenStopped).text, `Stopped recording to ${file}: the file was deleted`)
 })
 
 test('a full disk leaves no lock behind', async context => {
@@ -563,7 +573,7 @@ test('a full disk leaves no lock behind', async context => {
     tool: '0.1.0',
     openFile: openOnFullDisk(9, 'ENOSPC'),
   })
-  assert.deepEqual(opened, { ok: false, text: `Can't record to ${file}: the disk is full` })
+  assert.deepEqual(opened, { ok: false, text: `Can't record to ${file}: the disk is full`, cause: 'the disk is full' })
   assert.deepEqual(readdirSync(dirname(file)), [])
   const { recorder } = await recordTo(file)
   await recorder.close()
@@ -693,7 +703,7 @@ for (const [code, why] of [
         openFile: openOnFullDisk(name.endsWith('.gz') ? 3_000 : 12_000, code),
       })
       const stopped: string[] = []
-      void recorder.whenStopped.then(text => {
+      void recorder.whenStopped.then(({ text }) => {
         stopped.push(text)
         assert.equal(app.happen({ kind: 'recording-stopped', recorder: 'record', text }).notice, text)
       })
@@ -725,7 +735,7 @@ for (const name of ['night.jsonl', 'night.jsonl.gz']) {
       hasBegun = true
     })
     app.readNext(largeReading)
-    const text = (await recorder.whenStopped).replace(/takes \d[\d.]* [KM]iB/, 'takes …')
+    const text = (await recorder.whenStopped).text.replace(/takes \d[\d.]* [KM]iB/, 'takes …')
     assert.equal(
       text,
       `Recording needs --record-size 1: one state of this swarm takes …, and two must fit. Not recording to ${file}`,
@@ -741,7 +751,7 @@ for (const name of ['night.jsonl', 'night.jsonl.gz']) {
     app.readNext(troubledReading)
     await recorder.whenFirstWritten
     app.readNext(largeReading)
-    assert.match(await recorder.whenStopped, /^Recording needs --record-size 1: .* Stopped recording to /)
+    assert.match((await recorder.whenStopped).text, /^Recording needs --record-size 1: .* Stopped recording to /)
     await recorder.close()
     assert.ok(sizesOf(file).reduce((sum, size) => sum + size, 0) <= sizeBytes)
     assert.ok(statesOf(await linesOf(file)).length === 1)

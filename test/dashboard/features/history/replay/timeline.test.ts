@@ -216,11 +216,19 @@ describe('a recording with several segments or runs', () => {
     assert.equal(timelineOf(lines).momentAt(NOW).trends.length, 1)
   })
 
-  test('has no earlier history in another run, as in the live dashboard', () => {
+  test('has no earlier tasks in a run on another swarm, or in another simulation', () => {
+    for (const header of [{ clusterId: 'other' }, { source: { kind: 'simulator', name: 'test' } }]) {
+      const lines = new RecordingLines().begin().read(withTask()).pass(HOUR_MS).begin(header).read(wellReading)
+      assert.equal(timelineOf(lines).momentAt(lines.now).taskHistory.taskCount, 0)
+    }
+  })
+
+  test('keeps only the history of the slots in another run, and the time between is a gap', () => {
     const lines = new RecordingLines().begin().read(withTask()).tell(failed(NOW)).pass(HOUR_MS)
     const timeline = timelineOf(lines.begin().read(wellReading))
     const { taskHistory, journal, trends, statusTimes } = timeline.momentAt(lines.now)
-    assert.deepEqual([taskHistory.taskCount, journal.length, trends.length], [0, 0, 1])
+    assert.deepEqual([taskHistory.taskCount, journal.length, trends.length], [1, 0, 1])
+    assert.equal(taskHistory.gaps.length, 1)
     assert.equal(statusTimes.leader?.since, lines.now)
     assert.equal(timeline.momentAt(NOW + MINUTE_MS).journal.length, 1)
     assert.deepEqual(timeline.outline().periods, [{ kind: 'unseen', from: NOW, to: NOW + HOUR_MS }])

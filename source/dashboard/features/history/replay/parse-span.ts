@@ -1,6 +1,6 @@
-import { parseDuration } from '../basics/durations.ts'
-import type { TimeSpan } from '../dashboard/features/history/replay/visibility.ts'
-import { formatDateTime, parseTimes, type TimeZone } from '../dashboard/state/calendar.ts'
+import { parseDuration } from '../../../../basics/durations.ts'
+import { formatDateTime, parseTimes, type TimeZone } from '../../../state/calendar.ts'
+import type { TimeSpan } from './visibility.ts'
 
 /** The values of `--from` and `--to`. `null`: the start or the end of the recording. */
 export type RequestedSpan = { readonly from: string | null; readonly to: string | null }
@@ -20,10 +20,6 @@ export function parseSpan(
   zone: TimeZone,
   recorderSpan: TimeSpan | null = null,
 ): ParsedSpan {
-  if (recorded.from === recorded.to) {
-    const text = `Nothing to report: the recording has only one point in time, ${formatDateTime(recorded.from, zone)}. View it with swarmtop replay`
-    return { ok: false, isUsageError: false, text }
-  }
   const starts = given.from === null ? [recorded.from] : findTimes(given.from, recorded, zone)
   if (!isNotEmpty(starts)) return createUsageError('--from', given.from)
   const ends = given.to === null ? [recorded.to] : findTimes(given.to, recorded, zone)

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import { DAY_MS } from '../../source/basics/time-units.ts'
-import type { TimeZone } from '../../source/dashboard/state/calendar.ts'
-import { parseSpan } from '../../source/report/parse-span.ts'
+import { DAY_MS } from '../../../../../source/basics/time-units.ts'
+import { parseSpan } from '../../../../../source/dashboard/features/history/replay/parse-span.ts'
+import type { TimeZone } from '../../../../../source/dashboard/state/calendar.ts'
 
 const at = (iso: string) => Date.parse(iso)
 
@@ -101,14 +101,6 @@ suite('the span of a report', () => {
       )
     })
   }
-
-  test('an exported recording has only one point in time, and therefore no span', () => {
-    const moment = { from: NOON.from, to: NOON.from }
-    assert.match(
-      spanOf(null, null, moment),
-      /^66 Nothing to report: the recording has only one point in time, 2026-11-21 12:00:30\. /,
-    )
-  })
 
   test('local times use the time zone of the machine', () => {
     const before = process.env.TZ
