@@ -66,7 +66,7 @@ export function openEngine(
   const eventClient = negotiation.addVersionTo(createEngineClient(endpoint, eventAgent))
   const logClient = negotiation.addVersionTo(createEngineClient(endpoint, logAgent))
   const tailClient = negotiation.addVersionTo(createEngineClient(endpoint, tailAgent))
-  const volumeClient = negotiation.addVersionTo(createEngineClient(endpoint, volumeAgent))
+  const volumeClient = isSsh ? negotiation.addVersionTo(createEngineClient(endpoint, volumeAgent)) : callClient
   // One agent for each of the few registry logins. It adds their header itself, so that docker-modem never prints it.
   const registryAgents = new Map<string, EngineAgent>()
   const openRegistryClient = (credentials: string): EngineClient => {

@@ -74,6 +74,8 @@ type Shortage = {
   hasNoneRunning: boolean
   /** The only tasks that may have run, if their nodes did not report. Empty once their fate is known. */
   unreportedIds: readonly string[]
+  /** It began with the end of such a task, so that task has not run since the earlier shortage. */
+  readonly followsDoubt: boolean
   /** When the most slots were missing. Unreported ones may have run, and do not count. */
   worst: Pick<ClusterService, 'running' | 'desired'> & { readonly at: number; readonly missing: number }
   /** The task whose end began the shortage; `undefined` if Swarm has deleted it. */
@@ -124,6 +126,7 @@ function continueShortage(
       to: NOT_ENDED,
       hasNoneRunning,
       unreportedIds: isDoubtful ? listClaimedTasks(entry) : [],
+      followsDoubt: history.doubtful.some(({ unreportedIds }) => unreportedIds.includes(start.task?.id ?? '')),
       worst,
       task: start.task,
       notBefore: start.task && isDatedInTime(start.task) ? start.task.stateAt + reading.clockOffsetMs : 0,
@@ -280,7 +283,8 @@ function joinOutages(shortages: readonly Shortage[]): readonly Shortage[] {
   const joined: Shortage[] = []
   for (const next of shortages) {
     const last = joined.at(-1)
-    if (!last?.hasNoneRunning || !next.hasNoneRunning || last.to !== next.from) joined.push(next)
+    const isContinued = last?.hasNoneRunning === true && next.followsDoubt && last.to === next.from
+    if (!isContinued || !(next.hasNoneRunning || next.from === next.to)) joined.push(next)
     else if (last.from === last.to) joined[joined.length - 1] = next
     else joined[joined.length - 1] = { ...last, to: next.to, replacedAt: [...last.replacedAt, ...next.replacedAt] }
   }

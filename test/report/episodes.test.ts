@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { foldEqual } from '../../source/report/markdown.ts'
+import { apiNode, apiService, apiTask } from '../helpers/builders/api.ts'
+import { wellReading } from '../helpers/builders/cluster.ts'
 import { Onlookers } from '../helpers/dashboard/onlookers.ts'
 import { withContainer } from '../helpers/operations/command-plans.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
@@ -140,4 +142,21 @@ test('an outage includes a time without data in which its task has kept waiting'
 
 test('an outage does not count a time without data in which its service may have run', async context => {
   assert.match(await reportOutageAroundGap(context, true), /critical, at least 5\d s, not ended: `db/)
+})
+
+test('a silent node whose task survives has caused no outage, whatever ends the task later', async context => {
+  const seen = watch(context)
+  const task = { service: 'db', slot: 1, node: 'w1', id: 'db' }
+  const read = (from: number, to: number, state, fields = {}) => {
+    const nodes = wellReading.nodes.with(3, apiNode({ name: 'w1', state, updatedAgoMs: -from * 1000, version: from }))
+    const reading = { ...wellReading, nodes, services: [apiService({ name: 'db', replicas: 1 })] }
+    for (let second = from; second < to; second += 5)
+      seen.recording.read(second, { ...reading, info: seen.reading.info, tasks: [apiTask({ ...task, ...fields })] })
+  }
+  read(5, 20, 'ready')
+  read(20, 120, 'unknown')
+  read(120, 300, 'ready')
+  read(300, 310, 'ready', { state: 'failed', exitCode: 255, stateAgoMs: -300_000 })
+  const row = findSection(await seen.report(), 'Services below target').find(line => line.includes('`db`'))
+  assert.match(row, /^\| `db` \| 2 min \| 5 s \|/)
 })

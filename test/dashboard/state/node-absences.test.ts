@@ -11,13 +11,17 @@ const RETURN = 300
 /**
  * w1 is silent from second 10 to `RETURN`. Returns the activity of its task in the middle of that time, after the task has
  * failed. `endedAt` and `reportedAt` are seconds after the return. `clock`: the seconds that w1 is ahead; `laterClock`: the
- * same after its return.
+ * same after its return. `isStoredAgain`: an election has renewed the leader's time of the running task.
  */
-function findActivity({ endedAt, reportedAt, clock = 0, laterClock = clock, exitCode = 255 }) {
+function findActivity({ endedAt, reportedAt, clock = 0, laterClock = clock, exitCode = 255, isStoredAgain = false }) {
   const ago = (second: number) => -second * SECOND_MS
   const task = { service: 'api', slot: 1, node: 'w1', id: 't', createdAgoMs: 3 * HOUR_MS }
   const startedAt = -3 * 3600 + 1
-  const running = apiTask({ ...task, stateAgoMs: ago(startedAt + clock), updatedAgoMs: ago(startedAt) })
+  const running = apiTask({
+    ...task,
+    stateAgoMs: ago(startedAt + clock),
+    updatedAgoMs: ago(isStoredAgain ? -60 : startedAt),
+  })
   const failed = apiTask({
     ...{ ...task, state: 'failed', exitCode, error: `task: non-zero exit (${exitCode})` },
     stateAgoMs: ago(RETURN + endedAt + laterClock),
@@ -48,6 +52,7 @@ describe('a task on a node that returns before it is Down', () => {
     ['is reported at once', 'lost', { endedAt: 0, reportedAt: 2 }],
     ['is reported 4 s later', 'lost', { endedAt: -1, reportedAt: 4 }],
     ['is reported ten minutes later', 'lost', { endedAt: -1, reportedAt: 600 }],
+    ['is reported late after an earlier election', 'lost', { endedAt: -1, reportedAt: 600, isStoredAgain: true }],
     ['is reported late by a clock that is ahead', 'lost', { endedAt: -1, reportedAt: 600, clock: 7200 }],
     ['is reported late by a clock that is behind', 'lost', { endedAt: -1, reportedAt: 600, clock: -7200 }],
     ['is reported by a clock that the boot has set ahead', 'lost', { endedAt: -1, reportedAt: 20, laterClock: 7200 }],

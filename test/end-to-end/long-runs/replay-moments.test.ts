@@ -276,7 +276,14 @@ describe('every moment is as the dashboard had it', () => {
     const first = await live(7, { isReal: true, seconds: 60, from: EPOCH_MS })
     const second = await live(7, { isReal: true, seconds: 60, from: EPOCH_MS + 8 * HOUR_MS })
     const moments = await fromFile([...allLines(first), ...allLines(second)])
-    isAsItWas(moments, inAnyOrder([...statesOf(first), ...statesOf(second)], 7))
+    isAsItWas(moments, inAnyOrder(statesOf(first), 7))
+    // In the second run, the slots also have the history of the first.
+    for (const state of inAnyOrder(statesOf(second), 7)) {
+      const { history, ...known } = wasKnown(moments.momentAt(state.now))
+      const { history: ownHistory, ...own } = stood(state)
+      assert.deepEqual(known, own)
+      assert.equal(history.gaps.length, ownHistory.gaps.length + 1)
+    }
     const [last] = statesOf(first).slice(-1)
     const unseen = moments.outline().periods.filter(({ kind }) => kind === 'unseen')
     assert.equal(unseen.length, 1)

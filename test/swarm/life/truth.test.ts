@@ -69,7 +69,20 @@ const DRAIN_IN_UPDATE = {
   ],
 } as const
 
-const EXAMPLES = [SLOW_REPLACEMENT, UNSEEN_RETURN, DELETED_SUCCESSOR, UNSEEN_RECOVERY, DRAIN_IN_UPDATE]
+/** A service runs for a few seconds between two outages of its node. They stay two. */
+const BRIEF_RECOVERY = {
+  seed: 327,
+  clockS: 7200,
+  loginS: 1,
+  steps: [
+    { change: { kind: 'update', service: 'worker', image: 'shaky:1' }, pauseS: 45 },
+    { change: { kind: 'cut', machine: 'node4', seconds: 40 }, pauseS: 45 },
+    { change: { kind: 'poweroff', machine: 'node4', seconds: 75 }, pauseS: 10 },
+    { change: { kind: 'stop', machine: 'node3', seconds: 5 }, pauseS: 45 },
+  ],
+} as const
+
+const EXAMPLES = [SLOW_REPLACEMENT, UNSEEN_RETURN, DELETED_SUCCESSOR, UNSEEN_RECOVERY, DRAIN_IN_UPDATE, BRIEF_RECOVERY]
 
 /** One history can be mostly unknown to a latecomer. In this many, about a tenth of the running time is, with any seed. */
 const USUAL_RUNS = 19
