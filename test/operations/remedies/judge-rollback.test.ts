@@ -166,7 +166,7 @@ describe('the last change', () => {
     assert.match(seen.screen(), /No problems.*Slots of app.*Scaled to 0 replicas 3 min ago/s)
     update(seen, 'app', withVariable).pass(120, 60)
     assert.match(seen.screen(), /Scaled to 0 replicas 2 min ago or earlier/)
-    assert.equal(seen.screen('7').match(/app (?:updated:|scaled)/g), null)
+    assert.deepEqual(seen.screen('7').match(/app (?:updated:|scaled)/g), ['app scaled'])
   })
 })
 

@@ -85,7 +85,7 @@ const BRIEF_RECOVERY = {
 const EXAMPLES = [SLOW_REPLACEMENT, UNSEEN_RETURN, DELETED_SUCCESSOR, UNSEEN_RECOVERY, DRAIN_IN_UPDATE, BRIEF_RECOVERY]
 
 /** One history can be mostly unknown to a latecomer. In this many, about a tenth of the running time is, with any seed. */
-const USUAL_RUNS = 19
+const USUAL_RUNS = 20
 
 test('the slots and the summaries show what really ran, for a dashboard that watched and for one that starts afterwards', async () => {
   const counts = { watcher: {}, latecomer: {} } as Record<'watcher' | 'latecomer', Record<string, number>>
