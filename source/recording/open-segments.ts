@@ -60,9 +60,12 @@ async function listNames(file: string): Promise<{ names: readonly string[]; deta
   return { names: ages.length === 0 ? [file] : ages.map(age => segmentName(file, age)), detached }
 }
 
-type OpenFile = Omit<OpenSegment, 'isGrowing'> & { readonly handle: FileHandle | null; readonly inode: number | null }
+type SegmentFile = Omit<OpenSegment, 'isGrowing'> & {
+  readonly handle: FileHandle | null
+  readonly inode: number | null
+}
 
-async function openFile(name: string): Promise<OpenFile> {
+async function openFile(name: string): Promise<SegmentFile> {
   try {
     const handle = await open(name)
     const { size, ino } = await handle.stat()

@@ -5,7 +5,7 @@ import { formatCount } from '../basics/text.ts'
 import { formatWaitingServices } from '../swarm/doctor/blockers.ts'
 import { type DataGap, formatGapCause, listDataGaps } from './data-gaps.ts'
 import type { RecordedProblem, ReportFacts } from './facts.ts'
-import { codeSpan, foldEqual, type TimeFormat } from './markdown.ts'
+import { codeSpan, foldEqual, formatLowerBound, type TimeFormat } from './markdown.ts'
 
 /** Lists the episodes and the times without data in order of time. If there are too many, the critical and the long ones stay. */
 export function formatRecordedProblems(facts: ReportFacts, time: TimeFormat): readonly string[] {
@@ -129,11 +129,12 @@ const MAX_PROBLEMS = 100
 
 /** `at least 10 s, up to 2 min`, or `3 min in 4 episodes, the last at 12:30:00, not ended`. */
 function formatDuration(equal: readonly Entry[], time: TimeFormat): string {
-  const total = formatRoundedDuration(sum(equal.map(({ totalMs }) => totalMs)))
+  const sumMs = sum(equal.map(({ totalMs }) => totalMs))
+  const isLowerBound = equal.some(({ isMinimum }) => isMinimum)
   const max = formatRoundedDuration(sum(equal.map(({ totalMs, maxMs }) => maxMs ?? totalMs)))
   return [
-    equal.some(({ isMinimum }) => isMinimum) ? `at least ${total}` : total,
-    max === total ? '' : `, up to ${max}`,
+    formatLowerBound(sumMs, isLowerBound),
+    max === formatRoundedDuration(sumMs) ? '' : `, up to ${max}`,
     equal.length === 1 ? '' : ` in ${equal.length} episodes, the last at ${time.format(equal.at(-1)?.firstAt ?? 0)}`,
     equal.some(({ isOpen }) => isOpen) ? ', not ended' : '',
   ].join('')
