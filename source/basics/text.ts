@@ -115,3 +115,6 @@ export function shortenText(text: string, length: number): string {
   const half = Math.floor((length - 1) / 2)
   return `${text.slice(0, half)}…${text.slice(-half)}`.replace(/\p{Surrogate}/gu, '')
 }
+
+export const sortUnique = (texts: readonly string[]): readonly string[] =>
+  [...new Set(texts)].toSorted(compareNaturally)

@@ -19,13 +19,18 @@ export async function digestStackFiles(paths: readonly string[]): Promise<string
     .digest('hex')
 }
 
-/** The settings in a section of a stack file, by name. Variables are not replaced. Empty if the file can't be read. */
-export async function readStackSection(
-  path: string,
-  section: 'services' | 'networks',
-): Promise<readonly (readonly [string, JsonObject])[]> {
-  const entries = Object.entries(fieldOf(parseOrNull(await readRegularFile(path)), section) ?? {})
-  return entries.flatMap(([name, settings]) => (isJsonObject(settings) ? [[name, settings] as const] : []))
+export type StackSection = 'services' | 'volumes' | 'networks' | 'secrets' | 'configs'
+
+/** Returns the settings in a section, by name. Variables are not replaced. */
+export type StackFile = (section: StackSection) => readonly (readonly [string, JsonObject])[]
+
+/** All sections are empty if the file can't be read. */
+export async function readStackFile(path: string): Promise<StackFile> {
+  const stack = parseOrNull(await readRegularFile(path))
+  return section =>
+    Object.entries(fieldOf(stack, section) ?? {}).flatMap(([name, settings]) =>
+      isJsonObject(settings) ? [[name, settings] as const] : [],
+    )
 }
 
 const fieldOf = (value: unknown, name: string): unknown => (isJsonObject(value) ? value[name] : undefined)

@@ -123,7 +123,7 @@ function explainImage(operation: ChangeImage, entry: ClusterService, cluster: Cl
   const image = resolvedImageOf(operation)
   return [
     service.image === image
-      ? info(`Image stays the same: ${formatShortImage(image)}`)
+      ? info(`${image.includes('@') ? 'Image' : 'Tag'} stays the same: ${formatShortImage(image)}`)
       : {
           ...info(`Image: ${formatImageChange(service.image, image)}`),
           fullText: `Image: ${formatImageBeside(service.image, image)} → ${formatImageBeside(image, service.image)}`,

@@ -59,5 +59,11 @@ export const canForceUpdates = ({ snapshot }: Cluster): boolean => !isApiBelow(s
 
 export const explainForceUpdate = (entry: ClusterService, cluster: Cluster): readonly Consequence[] => [
   ...explainReplacement(entry, cluster),
-  ...(entry.kind === 'job' ? [] : [info(`Image stays the same: ${formatImage(entry.service.image)}`)]),
+  ...(entry.kind === 'job' ? [] : [explainKeptImage(entry.service.image)]),
 ]
+
+/** Without a digest, a node pulls the tag again, or uses the build that it has. */
+const explainKeptImage = (image: string): Consequence =>
+  image.includes('@')
+    ? info(`Image stays the same: ${formatImage(image)}`)
+    : info(`${formatImage(image)} isn't pinned: a node may start another build of this tag`)

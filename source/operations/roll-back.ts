@@ -3,7 +3,7 @@ import { DAY_MS } from '../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { isApiBelow } from '../swarm/cluster/engines/engine-versions.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement/placement.ts'
-import { judgePreviousVersion } from '../swarm/cluster/updates/earlier-versions.ts'
+import { hasPreviousVersionCrashed, judgePreviousVersion } from '../swarm/cluster/updates/earlier-versions.ts'
 import { createWantedFilter, haveSameTasks, readPreviousVersion } from '../swarm/cluster/updates/task-version.ts'
 import { judgePausedUpdate } from '../swarm/cluster/updates/update-condition.ts'
 import { explainStoppedUpdate, findUpdateSlots } from '../swarm/cluster/updates/update-progress.ts'
@@ -105,10 +105,9 @@ function explainDoubtfulTarget(entry: ClusterService, old: Service, cluster: Clu
     return [
       guess(danger('may-stay-down', entry, `No available node can run the previous version: ${name} may stay down`)),
     ]
-  const previous = judgePreviousVersion(entry, cluster)
-  if (previous === 'fails-alike')
+  if (judgePreviousVersion(entry, cluster) === 'fails-alike')
     return [danger('may-stay-down', entry, `The previous version has the same fault: ${name} may stay down`)]
-  if (previous === 'failed' || previous === 'crashed-alike')
+  if (hasPreviousVersionCrashed(entry, cluster))
     return [warning('may-fail', entry, `The previous version may fail too: its tasks have crashed`)]
   const survivors = findUpdateSlots(entry).flatMap(slot =>
     slot.stage === 'old' && slot.slot.runningTasks.includes(slot.task) ? slot.task : [],

@@ -1,6 +1,6 @@
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatList } from '../basics/name-lists.ts'
-import { compareNaturally, formatCount } from '../basics/text.ts'
+import { compareNaturally, formatCount, sortUnique } from '../basics/text.ts'
 import { slotKeyOf } from '../dashboard/state/task-history.ts'
 import { diffTasks } from '../swarm/cluster/build-cluster.ts'
 import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
@@ -173,7 +173,7 @@ function sumUpFailures(members: CauseGroup<Failure>, lastNodeNames: ReadonlyMap<
     ...(tasks.every(hasProbablyFailedHealthCheck) && { isProbablyUnhealthy: true }),
     service: members[0].service,
     reportedAt: members.at(-1)?.reportedAt ?? null,
-    slots: [...new Set(members.map(({ slot }) => slot))].toSorted(compareNaturally),
+    slots: sortUnique(members.map(({ slot }) => slot)),
     recovery: measureRecovery(members),
   }
 }
@@ -187,7 +187,7 @@ function measureRecovery(failures: readonly Failure[]): FailureGroup['recovery']
     recoveredCount: durationsMs.length,
     medianMs: durationsMs[Math.floor((durationsMs.length - 1) / 2)] ?? 0,
     longestMs: durationsMs.at(-1) ?? 0,
-    stillDown: [...new Set(down)].toSorted(compareNaturally),
+    stillDown: sortUnique(down),
   }
 }
 

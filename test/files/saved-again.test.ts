@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { loadConfiguration } from '../../source/cli/configuration/load-configuration.ts'
-import { readStackSection } from '../../source/files/stack-files.ts'
+import { readStackFile } from '../../source/files/stack-files.ts'
 import { loadScenario } from '../helpers/load-scenario.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 
@@ -18,7 +18,7 @@ const VARIANTS = {
 
 for (const [kind, sample, read] of [
   ['a scenario', 'test/stored/inputs/scenario.yaml', loadScenario],
-  ['a stack file', 'media/demos/stack.yml', async file => (await readStackSection(file, 'services'))[0]],
+  ['a stack file', 'media/demos/stack.yml', async file => (await readStackFile(file))('services')[0]],
   [
     'a configuration',
     'test/stored/inputs/all-settings/swarmtop/config.yaml',

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { explainForceUpdate } from '../../source/operations/force-update.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
 import type { ApiServiceSpec } from '../../source/swarm/api/service.ts'
@@ -31,13 +32,19 @@ test('a sequence never skips a force update', () => {
   assert.equal(isAlreadyDone(force, clusterOf(wellReading)), false)
 })
 
-test('the question says how the tasks are replaced, and that the image stays the same', () => {
+test('the question says how the tasks are replaced, and that a tag may name another build', () => {
   assert.deepEqual(readQuestion(force), [
     'Force update api?',
     'Replaces 3 tasks one at a time (old task stops first)',
-    'Image stays the same: api:1',
+    "api:1 isn't pinned: a node may start another build of this tag",
     'Enter: no',
   ])
+})
+
+test('only an image with a digest stays the same', () => {
+  const cluster = clusterOf({ services: [apiService({ name: 'api', image: `api:1@sha256:${'a'.repeat(64)}` })] })
+  const { weight, text } = explainForceUpdate(cluster.services[0], cluster).at(-1)
+  assert.deepEqual([weight, text], ['info', 'Image stays the same: api:1'])
 })
 
 test('the docker command is docker service update --force api', () => {

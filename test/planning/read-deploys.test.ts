@@ -65,3 +65,25 @@ test('a file .env beside the stack file is noticed, and gives no variable a valu
   const command = ['stack', 'deploy', '-c', join(folder, 'stack.yml'), 'shop']
   assert.deepEqual(await readDeployedServices(command, { TOKEN: 'hunter2' }), [{ ...DB, hasEnvFile: true }])
 })
+
+test('a service has the empty variables of the volumes, networks, secrets and configs that it uses', async t => {
+  const file = join(temporaryFolder(t), 'stack.yml')
+  writeFileSync(
+    file,
+    `services:
+  db: { volumes: ["\${VOLUME:-data}:/data"], secrets: [key], configs: [{ source: settings, target: /a }] }
+  api: { networks: { front: {} }, volumes: [{ type: volume, source: files, target: /files }] }
+  web: { networks: [back] }
+volumes:
+  data: { driver_opts: { device: ":/\${CUSTOMER}/db" } }
+  files: { driver_opts: { o: "username=shop,password=x!$SECRETPART" } }
+networks: { default: { name: "$NET" }, front: { name: "$FRONT" }, back: { name: "\${BACK:?}" } }
+secrets: { key: { name: "key_\${KEY_VERSION}" }, front: { name: "$UNUSED" } }
+configs: { settings: { file: "./\${STAGE}.conf" } }`,
+  )
+  const services = await readDeployedServices(['stack', 'deploy', '-c', file, 'shop'], {})
+  assert.deepEqual(
+    services.map(({ emptyVariables }) => emptyVariables),
+    [['$CUSTOMER', '$NET', '$KEY_VERSION', '$STAGE'], ['a variable in o', '$FRONT'], []],
+  )
+})

@@ -93,6 +93,19 @@ describe('through the manager, without rules', () => {
     const tags = await lab.docker('node3', 'image', 'ls', 'swarmtop-lab', '--format', '{{.Tag}}')
     assert.deepEqual(tags.split('\n').toSorted(), ['1', '2', 'done'])
   })
+
+  test("a restarted container is a leftover on its node's page", async t => {
+    const listContainers = () => lab.docker('node2', 'ps', '--quiet', '--filter', 'name=agent')
+    const id = await listContainers()
+    await lab.docker('node2', 'restart', id)
+    atEnd(t, () => lab.docker('node2', 'rm', '--force', id))
+    await waitFor('a second container', listContainers, { until: ids => ids.includes('\n') })
+    await run(
+      await open(t, 'ssh://root@node1'),
+      'node node2',
+      `leftover container of the ended task agent.node2: ${id}`,
+    )
+  })
 })
 
 describe('with rules', () => {

@@ -84,7 +84,8 @@ function findNeedsOfPanels(state: State): readonly Partial<NodeNeeds>[] {
   if (screen.kind === 'overview' && !isMeasuring(state)) return findDisksToCheck(state)
   const placed = placePanels(state, layoutDashboard(state).body).bands.flat()
   const ofPanels = placed.flatMap(({ panel, area }) => panel.nodeNeeds?.({ state, area }) ?? [])
-  return screen.kind === 'overview' ? [...ofPanels, ...findDisksToCheck(state)] : ofPanels
+  const ofSummary = findScreen(screen).nodeNeeds?.(state) ?? {}
+  return [...ofPanels, ofSummary, ...(screen.kind === 'overview' ? findDisksToCheck(state) : [])]
 }
 
 /** Simulated nodes need no login, so the overview checks their disks. Those of a copy are invented. */

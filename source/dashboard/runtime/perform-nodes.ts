@@ -85,11 +85,11 @@ export function createNodePerformer(
     return okResult({ capacity, tasks: Object.fromEntries(byTask), ...(machine !== null && { machine }) })
   }
 
-  async function readNodeHealth({ target, neededImages }: EffectOf<'read-health'>): Promise<NodeResult<NodeReport>> {
+  async function readNodeHealth({ target, ...context }: EffectOf<'read-health'>): Promise<NodeResult<NodeReport>> {
     const { host, node } = target
     const manager = node.isSelf ? null : engines.at(host).client
     const read = await links.use(target, link =>
-      within(LIMITS.callsMs.nodeRead, signal => readHealth(link, manager, neededImages, signal)),
+      within(LIMITS.callsMs.nodeRead, signal => readHealth(link, manager, context, signal)),
     )
     return read.ok ? { ok: true, value: { nodeId: node.id, health: read.value } } : read
   }

@@ -208,7 +208,11 @@ export type NodeEffect =
       readonly tasks: readonly { readonly taskId: string; readonly containerId: string }[]
       readonly capacity: Resources
     })
-  | (NodeRequest & { readonly kind: 'read-health'; readonly neededImages: readonly string[] })
+  | (NodeRequest & {
+      readonly kind: 'read-health'
+      readonly neededImages: readonly string[]
+      readonly endedTaskIds: readonly string[]
+    })
   | (NodeRequest & { readonly kind: 'read-inventory'; readonly containers: readonly ServiceContainer[] })
   | (NodeRequest & { readonly kind: 'read-containers'; readonly tasks: readonly Pick<Task, 'id' | 'containerId'>[] })
   | (NodeRequest & { readonly kind: 'list-images'; readonly neededImages: readonly string[] })

@@ -1,7 +1,7 @@
 import { CopyOnWrite } from '../../basics/copy-on-write.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { isSameList } from '../../basics/objects.ts'
-import { compareNaturally } from '../../basics/text.ts'
+import { sortUnique } from '../../basics/text.ts'
 import { definitionOf } from '../../operations/operation.ts'
 import type { RecordedEntry } from '../../recording/entry.ts'
 import type { ClusterNode, SwarmEvent } from '../../swarm/cluster/cluster.ts'
@@ -174,7 +174,7 @@ function mergeRoutineEvent(recent: readonly JournalEntry[], at: number, happenin
   const merged = {
     ...happening,
     count: existing.happening.count + happening.count,
-    nodes: [...new Set([...existing.happening.nodes, ...happening.nodes])].toSorted(compareNaturally),
+    nodes: sortUnique([...existing.happening.nodes, ...happening.nodes]),
   }
   return { existing, merged: { ...existing, at, happening: merged } }
 }

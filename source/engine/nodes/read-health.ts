@@ -7,11 +7,18 @@ import type { EngineClient } from '../http/client.ts'
 import { A_LIST, AN_OBJECT, requestTyped } from '../http/request.ts'
 import { identifyEngine, type NodeLink } from './node-link.ts'
 
-/** `manager`: the connected engine; `null` if it is this node. `neededImages`: as in `findUnusedImages`. */
+/** The facts of the last reading that the health of a node depends on. */
+export type HealthContext = {
+  /** As in `findUnusedImages`. */
+  readonly neededImages: readonly string[]
+  readonly endedTaskIds: readonly string[]
+}
+
+/** `manager`: the connected engine; `null` if it is this node. */
 export async function readHealth(
   link: NodeLink,
   manager: EngineClient | null,
-  neededImages: readonly string[],
+  { neededImages, endedTaskIds }: HealthContext,
   signal: AbortSignal,
 ): Promise<EngineResult<NodeHealth>> {
   const engine =
@@ -26,7 +33,7 @@ export async function readHealth(
     ...engine.value,
     disk,
     images: unused && summarizeImages(unused),
-    ...(containers.ok && { otherContainers: nameOtherContainers(containers.value) }),
+    ...(containers.ok && findUnmanaged(containers.value, endedTaskIds)),
     ...(addresses?.length && { addresses }),
   })
 }
@@ -39,10 +46,23 @@ type ListedContainer = {
   readonly Labels?: Labels
 }
 
-const nameOtherContainers = (containers: readonly ListedContainer[]): readonly string[] =>
-  containers
-    .filter(({ State, Labels }) => State === 'running' && !('com.docker.swarm.task.id' in asObject(Labels)))
-    .map(({ Names, Id }) => asText(asList(Names)[0]).replace(/^\//, '') || asText(Id).slice(0, 12))
+/** Finds the running containers that Swarm does not manage. */
+function findUnmanaged(
+  containers: readonly ListedContainer[],
+  endedTaskIds: readonly string[],
+): Pick<NodeHealth, 'otherContainers' | 'leftoverTaskIds'> {
+  const running = containers.filter(({ State }) => State === 'running')
+  const taskIds = running.map(readTaskId)
+  return {
+    otherContainers: running.filter(container => readTaskId(container) === '').map(nameContainer),
+    leftoverTaskIds: endedTaskIds.filter(id => taskIds.includes(id)),
+  }
+}
+
+const readTaskId = ({ Labels }: ListedContainer): string => asText(asObject(Labels)['com.docker.swarm.task.id'])
+
+const nameContainer = ({ Names, Id }: ListedContainer): string =>
+  asText(asList(Names)[0]).replace(/^\//, '') || asText(Id).slice(0, 12)
 
 /** The node reads its clock between two readings of the manager's. The clock of this machine does not matter. */
 async function readEngineHealth(

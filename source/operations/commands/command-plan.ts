@@ -44,6 +44,8 @@ export type CommandPlan = {
 /** A warning that never changes the result of a plan. Each kind has one entry, and `existing-problem` one per service. */
 export type PlanAdvice = {
   readonly kind:
+    | 'ignored-address'
+    | 'shared-name'
     | 'empty-variable'
     | 'no-node'
     | 'old-network-options'
@@ -54,7 +56,7 @@ export type PlanAdvice = {
     | 'left-service'
     | 'existing-problem'
   readonly services: readonly string[]
-  /** The variables, constraints, networks, limits, volumes, paths, keys, or the error. */
+  /** The ports, names, variables, constraints, networks, limits, volumes, paths, keys, or the error. */
   readonly details: readonly string[]
   /** Follows the names of the services. */
   readonly text: string

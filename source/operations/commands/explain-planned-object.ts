@@ -1,6 +1,6 @@
 import { A_MOMENT, formatRoughDuration } from '../../basics/durations.ts'
 import { formatAlternatives, formatNames } from '../../basics/name-lists.ts'
-import { compareNaturally, formatCount, shortenText } from '../../basics/text.ts'
+import { formatCount, shortenText, sortUnique } from '../../basics/text.ts'
 import { formatImage, formatImageBeside, formatImageChange } from '../../swarm/cluster/docker-format.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import {
@@ -156,4 +156,4 @@ function formatPlaces(slots: readonly PlannedSlot[]): string {
 const MAX_PLACES_LENGTH = 24
 
 const listNodes = (slots: readonly PlannedSlot[], side: 'from' | 'to'): readonly string[] =>
-  [...new Set(slots.flatMap(slot => slot[side]))].toSorted(compareNaturally)
+  sortUnique(slots.flatMap(slot => slot[side]))

@@ -3,7 +3,13 @@ import { formatRoughDuration, formatShortDuration } from '../../basics/durations
 import { LIMITS } from '../../basics/limits.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { shortenText } from '../../basics/text.ts'
-import { DAEMON_ERROR, findLastError, isIgnoredKeyNotice, listMessages } from '../../swarm/masking/docker-output.ts'
+import {
+  DAEMON_ERROR,
+  findLastError,
+  isIgnoredKeyNotice,
+  listMessages,
+  readIgnoredAddress,
+} from '../../swarm/masking/docker-output.ts'
 import { rankColour } from '../consequences/consequence.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import {
@@ -61,7 +67,7 @@ export function listTrouble(plan: CommandPlan): readonly PlanTrouble[] {
       ? []
       : {
           ...first,
-          names: [first, ...others].flatMap(({ names }) => names),
+          names: [...new Set([first, ...others].flatMap(({ names }) => names))],
           text: shortenText(first.text, MAX_TEXT_LENGTH),
         },
   )
@@ -104,11 +110,16 @@ export const listDoubts = (plan: CommandPlan): readonly string[] =>
 
 /** The lines of the output that the plan does not replace. */
 export function listUnplannedOutput({ output, advice, objects, exitCode }: CommandPlan): readonly string[] {
-  const hasKeys = advice.some(({ kind }) => kind === 'ignored-key')
+  const isInAdvice = (line: string): boolean =>
+    advice.some(
+      ({ kind }) =>
+        (kind === 'ignored-key' && isIgnoredKeyNotice(line)) ||
+        (kind === 'ignored-address' && readIgnoredAddress(line) !== null),
+    )
   // The docker CLI prints the names of the objects that it changes. The trouble has its error.
   const repeated = new Set([...objects.map(({ name }) => name), exitCode ? findLastError(output) : ''])
   return listMessages(output)
-    .filter(line => !repeated.has(line) && !(hasKeys && isIgnoredKeyNotice(line)))
+    .filter(line => !repeated.has(line) && !isInAdvice(line))
     .map(line => shortenText(line, MAX_TEXT_LENGTH))
 }
 

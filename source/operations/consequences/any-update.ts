@@ -3,7 +3,7 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatImage } from '../../swarm/cluster/docker-format.ts'
 import { findRollbackTarget } from '../../swarm/cluster/updates/earlier-versions.ts'
-import { isUpdateFailing, judgePausedUpdate } from '../../swarm/cluster/updates/update-condition.ts'
+import { judgePausedUpdate, judgeUpdate } from '../../swarm/cluster/updates/update-condition.ts'
 import { countOldTasks, explainStoppedUpdate } from '../../swarm/cluster/updates/update-progress.ts'
 import { isPausedState, isRollbackState } from '../../swarm/rules/update-states.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
@@ -97,6 +97,6 @@ export function explainLostRollback(
   const { name, image } = entry.service
   const old = formatImage(previous.image)
   const target = [image, nextImage].map(formatImage).includes(old) ? 'its previous settings' : old
-  const create = isUpdateFailing(entry, cluster.snapshot.takenAt) ? danger : warning
+  const create = judgeUpdate(entry, cluster.snapshot.takenAt) === 'failing' ? danger : warning
   return [create('loses-rollback', entry, `No rollback afterwards: ${name} can't return to ${target}`)]
 }

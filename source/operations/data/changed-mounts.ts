@@ -9,9 +9,11 @@ import {
   isFailingFirstDeploy,
   mayHoldData,
 } from '../../swarm/cluster/data/data-history.ts'
+import { NO_INVENTORY } from '../../swarm/cluster/data/inventory.ts'
 import {
   type DataFolder,
   findDataFolder,
+  findTaskData,
   findTaskFolder,
   type MountedStorage,
   selectMounted,
@@ -25,7 +27,7 @@ import { hasNameOfTask, isWithinPath, type Mount } from '../../swarm/snapshot/mo
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { createClauseRisk, danger, type Risk, rateStoreHarm, warning } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
-import { formatMounts } from './explain-data-loss.ts'
+import { explainTaskData, formatMounts } from './explain-data-loss.ts'
 import { isWritten } from './shared-writes.ts'
 
 /** `old`: the version that has written the data. */
@@ -47,7 +49,12 @@ export function explainChangedMounts(entry: ClusterService, next: Service, clust
   const mounts = hasServiceRun(entry) ? old.mounts.filter(mount => keepsData(mount) && hasData(mount)) : []
   const { mount, risks = [] } = compareDataFolders(mounts, update) ?? {}
   const others = mounts.filter(({ source }) => source !== mount?.source)
-  return [...risks, ...compareMounts(others, update), ...explainIgnoredOptions(entry, next)]
+  return [
+    ...risks,
+    ...(mounts.length === 0 ? [] : explainNewStore(update)),
+    ...compareMounts(others, update),
+    ...explainIgnoredOptions(entry, next),
+  ]
 }
 
 /** Whether a database gets back the storage of its previous spec, and the present one has little data. */
@@ -70,6 +77,17 @@ function compareDataFolders(mounts: readonly Mount[], update: Update): { mount: 
   // A mount that moves to the folder is a repair.
   const repaired = mounts.find(mount => shareFiles(mount, selectMounted(after)?.mount, update))
   return repaired === undefined ? null : { mount: repaired, risks: [] }
+}
+
+/**
+ * Covers an unknown program that becomes a well-known store without a mount for its folder. The old image may have kept
+ * the same data at another path, as Bitnami's do.
+ */
+function explainNewStore(update: Update): readonly Risk[] {
+  const { entry, old, next } = update
+  const data = entry.kind === 'server' && findDataFolder(old) === null ? findTaskData(next, NO_INVENTORY) : null
+  if (data === null || data.owner === 'other') return []
+  return [explainTaskData(entry, data, { isAccepted: isLossAccepted(update) })]
 }
 
 /** A running task may have named its folder after its container. */
@@ -153,7 +171,9 @@ const explainReturn = (names: string, update: Update): Risk =>
   describe(warning, 'may-miss-data', `leaves what it has written in ${names}`, update)
 
 const describeHarm = (kind: RiskKind, clause: string, update: Update): Risk =>
-  rateStoreHarm(describe(danger, kind, clause, update), [update.entry.service, update.next].some(acceptsDataLoss))
+  rateStoreHarm(describe(danger, kind, clause, update), isLossAccepted(update))
+
+const isLossAccepted = ({ entry, next }: Update): boolean => [entry.service, next].some(acceptsDataLoss)
 
 const describe = (create: typeof danger, kind: RiskKind, clause: string, { entry }: Update): Risk => ({
   ...create(kind, entry, `${entry.service.name} ${clause}`),

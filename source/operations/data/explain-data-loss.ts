@@ -1,8 +1,8 @@
 import { ALL_NAMES, formatAlternatives, formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
-import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import type { ClusterService, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { formatMountName, formatSharingCaveat, isPath } from '../../swarm/cluster/data/local-data.ts'
-import { selectMounted } from '../../swarm/cluster/data/store-data.ts'
+import { selectMounted, type TaskData } from '../../swarm/cluster/data/store-data.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Consequence } from '../consequences/consequence.ts'
@@ -239,3 +239,21 @@ export const explainUnusedData = (
   mounts.length === 0 || nodes.length === 0
     ? []
     : [createClauseRisk('danger', kind, data, formatDataLeftOnNodes(mounts, nodes))]
+
+/** Rates the data that a service loses with each task. `isAccepted`: its label accepts the loss. */
+export function explainTaskData(
+  entry: ClusterService,
+  { kind, target: where, certainty, owner }: TaskData,
+  { isAccepted, isReturn = false }: { readonly isAccepted: boolean; readonly isReturn?: boolean | undefined },
+): Risk {
+  const [isCertain, isInVolume] = [certainty === 'certain', kind === 'image-volume']
+  const probably = isCertain ? '' : 'probably '
+  const loss = `${probably}loses its data at ${where}: ${isInVolume ? 'its image declares an anonymous volume there' : 'it has no volume there'}`
+  const text = `${entry.service.name} ${loss}`
+  const risk = isCertain
+    ? danger(isReturn ? 'tolerated-loss' : 'data-deleted', entry, text)
+    : warning(isInVolume ? 'image-volume' : 'no-volume', entry, text)
+  const deletion = `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`
+  const described = { ...risk, clause: isInVolume ? deletion : loss }
+  return isCertain && !isReturn ? rateDeletion(described, owner, isAccepted) : described
+}

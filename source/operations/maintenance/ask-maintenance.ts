@@ -46,6 +46,14 @@ export function askBeforeMaintenance(
   }
 }
 
+/** The checks that have failed, the worst first. Unlike the question, this has those too that no yes accepts. */
+export function explainFailedChecks(checks: readonly OpenCheck[]): readonly Consequence[] {
+  const holds = checks.flatMap(({ check: { verdict, risks, text } }): readonly Consequence[] =>
+    verdict === 'bad' && risks === undefined ? [{ weight: 'warning', text }] : [],
+  )
+  return [...explainChecks(checks), ...holds].toSorted(compareBySeverity)
+}
+
 /** A yes does not lift a refusal. */
 function explainHolds(checks: readonly OpenCheck[]): string {
   const refused = new Set(checks.flatMap(({ node, check }) => (check.verdict === 'refused' ? node.name : [])))

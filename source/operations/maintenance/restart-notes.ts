@@ -1,5 +1,6 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
+import { formatLeftoverContainers } from '../../swarm/cluster/engines/leftover-containers.ts'
 import type { NodeHealth } from '../../swarm/nodes/health.ts'
 import { listAllTasks, tasksOnNode } from '../consequences/tasks-on-node.ts'
 
@@ -16,6 +17,10 @@ export function listRestartNotes(
     ...entries.flatMap(({ node, name }) => {
       const names = formatNames(health.get(node.id)?.otherContainers ?? [], MAX_NAMES)
       return names === '' ? [] : `A restart of ${name} stops containers outside the swarm: ${names}`
+    }),
+    ...entries.flatMap(entry => {
+      const leftovers = formatLeftoverContainers(entry, health.get(entry.node.id), cluster)
+      return leftovers === '' ? [] : `A restart of ${entry.name} stops ${leftovers}`
     }),
   ]
 }

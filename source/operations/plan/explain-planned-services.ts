@@ -1,6 +1,6 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import { ALL_NAMES, formatList, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
-import { compareNaturally, formatCount } from '../../basics/text.ts'
+import { formatCount, sortUnique } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { type Consequence, compareBySeverity, type TaskCells } from '../consequences/consequence.ts'
 import type { Risk } from '../risks/risk.ts'
@@ -189,8 +189,7 @@ const MAX_NAMED_NODES = 2
 const nameOrCountNodes = (names: readonly string[]): string =>
   names.length > MAX_NAMED_NODES ? `${names.length} nodes` : names.join(', ')
 
-const listNames = (nodes: readonly NodeIdentity[]): readonly string[] =>
-  [...new Set(nodes.map(({ name }) => name))].toSorted(compareNaturally)
+const listNames = (nodes: readonly NodeIdentity[]): readonly string[] => sortUnique(nodes.map(({ name }) => name))
 
 /** Empty if Swarm may choose between tasks on different nodes. */
 const listOldNodes = (moves: Moves): readonly string[] =>

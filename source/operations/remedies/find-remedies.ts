@@ -24,6 +24,7 @@ import {
   remediesForZone,
 } from './remedies-for-managers.ts'
 import {
+  CHECK_RUNNING_MACHINE,
   rejoinRemedy,
   remediesForAutolock,
   remediesForDownNode,
@@ -111,7 +112,11 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
         return [operationRemedy('other', `Demote ${it}: its machine joined again as another node`, demotion, cluster)]
       const maintainedBy = subject.detail
       if (maintainedBy !== undefined) return remediesForMaintainedNode(nodeId, its, maintainedBy)
-      return [returnRemedy(`Start ${its} machine`, nodeId), ...remediesForDeadManager({ nodeId, name }, it, cluster)]
+      return [
+        returnRemedy(`Start ${its} machine`, nodeId),
+        CHECK_RUNNING_MACHINE,
+        ...remediesForDeadManager({ nodeId, name }, it, cluster),
+      ]
     }
     case 'agent-stuck':
       return [restartRemedy(`Restart the engine on ${name}`, { nodeId, name }, cluster)]
@@ -137,6 +142,13 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [forceUpdate('Start it now', finding.service)]
     case 'shared-data':
       return [manualRemedy('other', 'Stop all but one of them. Then check the data, or restore a backup')]
+    case 'shared-name':
+      return [
+        manualRemedy(
+          'other',
+          'Give each stack its own network for its database and the clients. Then take the databases off the shared one',
+        ),
+      ]
     case 'invalid-label':
       return [manualRemedy('other', 'Set the label to true or false, or remove it')]
     case 'mixed-versions':
@@ -329,7 +341,7 @@ const continueMaintenance = (nodeId: string): Proposal => ({
 const remediesForMaintainedNode = (nodeId: string, its: string, operator: string): readonly Proposal[] => [
   continueMaintenance(nodeId),
   returnRemedy(`Start ${its} machine if ${operator} has finished`, nodeId),
-  manualRemedy('look', `If ${its} machine is on, read the log of its engine there`, 'journalctl -u docker'),
+  { ...CHECK_RUNNING_MACHINE, command: 'journalctl -u docker' },
 ]
 
 /** Commands with placeholders in capitals stay in the instruction, because they can't be run as they are. */

@@ -9,15 +9,15 @@ import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { formatImageBeside } from '../../swarm/cluster/docker-format.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement/placement.ts'
-import { hasTaskStuckOnError } from '../../swarm/cluster/slots/down-reason.ts'
 import { findSuspectPeer, listDownPeers } from '../../swarm/cluster/updates/down-peers.ts'
 import {
   findWorkingImage,
   hasWaitingPreviousTask,
   judgePreviousVersion,
+  mayUndoRollback,
 } from '../../swarm/cluster/updates/earlier-versions.ts'
 import { isOnlyForced, readPreviousVersion } from '../../swarm/cluster/updates/task-version.ts'
-import { isUpdateFailing, judgePauseOutlook, judgeUpdate } from '../../swarm/cluster/updates/update-condition.ts'
+import { isUpdateFailing, judgePauseOutlook } from '../../swarm/cluster/updates/update-condition.ts'
 import { hasOtherVersion, isUpdateSuspect, listPresentCrashes } from '../../swarm/cluster/updates/versions.ts'
 import { wasRolledBack } from '../../swarm/snapshot/service.ts'
 import { explainNewPlacement } from '../data/new-placement.ts'
@@ -38,6 +38,8 @@ export type RollbackVerdict =
   /** The tasks of a rollback fail, for example on data of the newer version. A second rollback returns to that version. */
   | 'again'
   | 'again-if-worked'
+  /** The newer version has worked, and has crashed later. */
+  | 'again-if-outside'
 
 export const judgeRollback = memoizeLast((entry: ClusterService, cluster: Cluster): RollbackVerdict => {
   const { service } = entry
@@ -54,8 +56,8 @@ export const judgeRollback = memoizeLast((entry: ClusterService, cluster: Cluste
   const hasNode = findEligibleNodes(readPreviousVersion(service), cluster.nodes).length > 0
 
   if (wasRolledBack(service)) {
-    const isFailing = (judgeUpdate(entry, now) === 'failing' && pause !== 'promising') || hasTaskStuckOnError(entry)
-    if (!isFailing || previous === 'failed' || previous === 'crashed-later') return 'none'
+    if (!mayUndoRollback(entry, cluster)) return 'none'
+    if (previous === 'crashed-later') return 'again-if-outside'
     if (previous === 'unknown') return 'again-if-worked'
     if (hasDownPeer) return 'if-cause'
     return hasNode ? 'again' : 'if-node'
@@ -89,12 +91,11 @@ export function proposeWayBack(
   const verdict = judgeRollback(entry, cluster)
   if (verdict === 'none') return proposeWorkingImage(entry, cluster)
   const isFailing = verdict !== 'if-failing' && isUpdateFailing(entry, cluster.snapshot.takenAt)
-  if (!isFailing && verdict !== 'again') return []
+  const isSecond = verdict === 'again' || verdict === 'again-if-outside'
+  if (!isFailing && !isSecond) return []
   const proposed = proposals.find(isRollback)
   if (proposed !== undefined) return [proposed]
-  return verdict === 'again' || service.update?.state === 'paused'
-    ? [rollbackRemedy(ROLL_BACK_FIRST, service, cluster)]
-    : []
+  return isSecond || service.update?.state === 'paused' ? [rollbackRemedy(ROLL_BACK_FIRST, service, cluster)] : []
 }
 
 const IF_CAUSE = 'If the last update is the cause'
@@ -136,6 +137,10 @@ export function applyRollbackVerdict(remedy: Remedy, entry: ClusterService, clus
       return say('Or roll back if the new version does not work')
     case 'again':
       return say('Roll back again: the newer version has worked')
+    case 'again-if-outside':
+      return say(
+        `If the newer version crashed for an outside reason, roll back again${formatDownPeers(entry, cluster)}`,
+      )
     case 'again-if-worked':
       return [
         { ...remedy, instruction: 'If the newer version has worked, roll back again', command: '', keyAction: null },

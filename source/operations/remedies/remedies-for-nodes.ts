@@ -115,6 +115,7 @@ export function remediesForDownNode(subject: Subject, { it, its }: Pronouns, clu
   const { name } = entry
   return [
     returnRemedy(`Start ${its} machine`, nodeId),
+    CHECK_RUNNING_MACHINE,
     operationRemedy(
       'other',
       `Remove ${it} if it never comes back`,
@@ -123,6 +124,12 @@ export function remediesForDownNode(subject: Subject, { it, its }: Pronouns, clu
     ),
   ]
 }
+
+/** A node is also Down if its engine has stopped, or if a firewall keeps it from the managers. */
+export const CHECK_RUNNING_MACHINE: Proposal = manualRemedy(
+  'look',
+  'If the machine is on, read the log of its engine, and check port 2377 between it and the managers',
+)
 
 /** The managers can't end a task: only the engine of its node can. */
 export function remediesForOverdueStop({ nodeId, containerId }: Task, cluster: Cluster): readonly Proposal[] {
@@ -157,6 +164,7 @@ export function remediesForRotation(
   const isManager = cluster.nodeById.get(nodeId)?.node.role === 'manager'
   return [
     returnRemedy(`Start ${its} machine: the rotation then continues`, nodeId),
+    CHECK_RUNNING_MACHINE,
     isManager
       ? operationRemedy(
           'other',

@@ -9,7 +9,8 @@ import {
   runsImage,
 } from '../../swarm/cluster/data/inventory.ts'
 import { findTaskData } from '../../swarm/cluster/data/store-data.ts'
-import { danger, listSubjects, type Risk, rateDeletion, warning } from './risk.ts'
+import { explainTaskData } from '../data/explain-data-loss.ts'
+import { danger, listSubjects, type Risk, warning } from './risk.ts'
 import type { RiskKind } from './risk-kinds.ts'
 import { hasDigest, type ServiceMove } from './service-moves.ts'
 
@@ -112,19 +113,8 @@ function checkData(
   inventory: Inventory,
 ): readonly Risk[] {
   const data = stopsServer({ entry, from }) ? findTaskData(entry.service, inventory) : null
-  if (data === null) return []
-  const { kind, target: where, certainty, owner } = data
-  const [isCertain, isInVolume] = [certainty === 'certain', kind === 'image-volume']
-  const probably = isCertain ? '' : 'probably '
-  const loss = `${probably}loses its data at ${where}: ${isInVolume ? 'its image declares an anonymous volume there' : 'it has no volume there'}`
-  const text = `${entry.service.name} ${loss}`
-  const risk = isCertain
-    ? danger(isReturn ? 'tolerated-loss' : 'data-deleted', entry, text)
-    : warning(isInVolume ? 'image-volume' : 'no-volume', entry, text)
-  const deletion = `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`
-  const described = { ...risk, clause: isInVolume ? deletion : loss }
-  if (!isCertain || isReturn) return [described]
-  return [rateDeletion(described, owner, getsAcceptance || acceptsDataLoss(entry.service))]
+  const isAccepted = getsAcceptance || acceptsDataLoss(entry.service)
+  return data === null ? [] : [explainTaskData(entry, data, { isAccepted, isReturn })]
 }
 
 /** A task that is meant to end leaves no data that the next one needs. */

@@ -1,6 +1,6 @@
 import { formatMemory } from '../../basics/amounts.ts'
 import { formatList } from '../../basics/name-lists.ts'
-import { compareNaturally } from '../../basics/text.ts'
+import { sortUnique } from '../../basics/text.ts'
 import type { PlanAdvice } from '../../operations/commands/command-plan.ts'
 import { type EditedService, lowersMemoryLimit, memoryLimitOf } from '../../operations/service-edit/edit-risks.ts'
 import { matchesConstraints } from '../../simulator/scheduler/filters.ts'
@@ -12,6 +12,7 @@ import { isPerSlot } from '../../swarm/cluster/data/task-volumes.ts'
 import { isSecretName } from '../../swarm/masking/masking.ts'
 import { stackOf } from '../../swarm/snapshot/service.ts'
 import { readSpec, readStoredService } from '../service-kinds.ts'
+import { findNetworkAdvice } from './find-network-advice.ts'
 import type { ServiceEffects } from './service-problems.ts'
 
 /** The facts of a service in a stack file that its spec does not show. Several deploys can have the same service. */
@@ -38,6 +39,7 @@ export type StackNetwork = {
 type AdviceInput = {
   readonly services: readonly ServiceEffects[]
   readonly sentIds: ReadonlySet<string>
+  readonly output: string
   readonly stackServices: readonly StackService[]
   readonly stackNetworks: readonly StackNetwork[]
   /** The command has sent all services of a stack file. */
@@ -68,7 +70,7 @@ export function findAdvice(input: AdviceInput): readonly PlanAdvice[] {
     const text = explain(formatList(details, MAX_SHOWN_DETAILS), input)
     return found.length === 0 ? [] : { kind, services: sortUnique(found.map(({ name }) => name)), details, text }
   })
-  return [...advice, ...findLeftServices(input)]
+  return [...findNetworkAdvice(input.sentIds, input.output, input.swarm), ...advice, ...findLeftServices(input)]
 }
 
 /** Finds the services of the deployed stack that its files no longer have. */
@@ -84,8 +86,6 @@ function findLeftServices({ isWholeDeploy, sentIds, swarm }: AdviceInput): reado
 }
 
 const MAX_SHOWN_DETAILS = 8
-
-const sortUnique = (texts: readonly string[]): readonly string[] => [...new Set(texts)].toSorted(compareNaturally)
 
 /** The services whose running tasks get a lower memory limit. The copy does not show how much they use. */
 export const listLoweredLimits = (services: readonly ServiceEffects[], cluster: Cluster): readonly EditedService[] =>

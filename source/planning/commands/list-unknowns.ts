@@ -1,5 +1,5 @@
 import { formatList } from '../../basics/name-lists.ts'
-import { compareNaturally } from '../../basics/text.ts'
+import { sortUnique } from '../../basics/text.ts'
 import { withTag } from '../../simulator/state/images.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
@@ -49,7 +49,7 @@ export function listUnknowns(
   const updates = writes.filter(({ verb, refusal }) => verb === 'update' && refusal === null)
   const secrets = updates.filter(({ kind }) => kind === 'secret')
   const configs = updates.filter(({ kind, id }) => kind === 'config' && swarm.configs[id]?.data === '')
-  const settings = [...new Set(writes.flatMap(({ uncompared }) => uncompared))].toSorted(compareNaturally)
+  const settings = sortUnique(writes.flatMap(({ uncompared }) => uncompared))
   const lists: readonly Unknown[] = [
     ...settings.map(
       (setting): Unknown => [
@@ -89,7 +89,5 @@ export function listUnknowns(
       list => `Which services of ${list} change before the refusal: docker sends them in a random order`,
     ],
   ]
-  return lists.flatMap(([names, format]) =>
-    names.length === 0 ? [] : format(formatList([...new Set(names)].toSorted(compareNaturally))),
-  )
+  return lists.flatMap(([names, format]) => (names.length === 0 ? [] : format(formatList(sortUnique(names)))))
 }

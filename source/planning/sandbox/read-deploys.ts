@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { isJsonObject, type JsonObject } from '../../basics/objects.ts'
-import { readStackSection } from '../../files/stack-files.ts'
+import { readStackFile, type StackFile, type StackSection } from '../../files/stack-files.ts'
 import { isDeployCommand } from '../../operations/commands/plannable-command.ts'
 import { maskSetting } from '../../swarm/masking/mask-text.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
@@ -13,19 +13,40 @@ export async function readDeployedServices(
   words: readonly string[],
   environment: NodeJS.ProcessEnv,
 ): Promise<readonly StackService[]> {
-  const { stack, paths, entries } = await readDeploy(words, 'services')
+  const { stack, paths, files } = await readDeploy(words)
   // Compose reads it from the working folder, or from that of the first file.
   const hasEnvFile = ['.', dirname(paths[0] ?? '')].some(folder => existsSync(join(folder, '.env')))
-  return entries.map(({ name, parts, values }) => ({
-    name: `${stack}_${name}`,
-    ignoredKeys: parts.flatMap(settings => Object.keys(settings).filter(key => IGNORED_KEYS.has(key))),
-    relativePaths: values.flatMap(({ path, text }) => (path[0] === 'volumes' && RELATIVE_PATH.test(text) ? text : [])),
-    emptyVariables: values.flatMap(value => findEmptyVariables(value, environment)),
+  const resources = RESOURCE_SECTIONS.flatMap(section => mergeSection(files, section))
+  const listUsedValues = (service: FileEntry): readonly FileValue[] =>
+    resources
+      .filter(({ section, name }) =>
+        listUsedNames(service, section).some(used => fillVariables(used, environment) === name),
+      )
+      .flatMap(({ values }) => values)
+  return mergeSection(files, 'services').map(service => ({
+    name: `${stack}_${service.name}`,
+    ignoredKeys: service.parts.flatMap(settings => Object.keys(settings).filter(key => IGNORED_KEYS.has(key))),
+    relativePaths: listUsedNames(service, 'volumes').filter(source => RELATIVE_PATH.test(source)),
+    emptyVariables: [...service.values, ...listUsedValues(service)].flatMap(value =>
+      findEmptyVariables(value, environment),
+    ),
     hasEnvFile,
-    interpolatedNames: values.flatMap(({ path: [key, variable = ''], text }) =>
+    interpolatedNames: service.values.flatMap(({ path: [key, variable = ''], text }) =>
       key === 'environment' && text.includes('$') ? variable : [],
     ),
   }))
+}
+
+const RESOURCE_SECTIONS: readonly StackSection[] = ['volumes', 'networks', 'secrets', 'configs']
+
+/** The entries of a section that a service refers to. For volumes, also its paths. */
+function listUsedNames({ parts, values }: FileEntry, section: StackSection): readonly string[] {
+  if (section === 'volumes') return values.flatMap(({ path, text }) => (path[0] === section ? text : []))
+  const names = parts.flatMap(({ [section]: uses }) => {
+    if (Array.isArray(uses)) return uses.map(use => asText(isJsonObject(use) ? use.source : use))
+    return isJsonObject(uses) ? Object.keys(uses) : []
+  })
+  return section === 'networks' && names.length === 0 ? ['default'] : names
 }
 
 /** The networks that a deploy creates if they are missing. */
@@ -33,10 +54,9 @@ export async function readDeployedNetworks(
   words: readonly string[],
   environment: NodeJS.ProcessEnv,
 ): Promise<readonly StackNetwork[]> {
-  const { stack, entries } = await readDeploy(words, 'networks')
-  const fill = (text: string): string =>
-    text.replaceAll(VARIABLE, (_, braced, fallback = '', bare) => environment[braced ?? bare] || fallback)
-  return entries
+  const { stack, files } = await readDeploy(words)
+  const fill = (text: string): string => fillVariables(text, environment)
+  return mergeSection(files, 'networks')
     .filter(({ parts }) => !parts.some(({ external }) => external))
     .map(({ name, values }) => ({
       name: fill(values.find(({ path }) => path.join() === 'name')?.text ?? `${stack}_${name}`),
@@ -49,28 +69,32 @@ export async function readDeployedNetworks(
     }))
 }
 
-/** `$NAME`, or a name in braces with an optional default. */
-const VARIABLE = /\$\{(\w+)(?::?-([^}]*))?[^}]*\}|\$(\w+)/g
-
 /** An entry of a section. `parts`: its settings in each file. `values`: those that count in the end. */
-type FileEntry = { readonly name: string; readonly parts: readonly JsonObject[]; readonly values: readonly FileValue[] }
+type FileEntry = {
+  readonly section: StackSection
+  readonly name: string
+  readonly parts: readonly JsonObject[]
+  readonly values: readonly FileValue[]
+}
 
 /** A file that is gone or was a pipe is left out. */
 async function readDeploy(
   words: readonly string[],
-  section: 'services' | 'networks',
-): Promise<{ stack: string; paths: readonly string[]; entries: readonly FileEntry[] }> {
+): Promise<{ stack: string; paths: readonly string[]; files: readonly StackFile[] }> {
   const args = isDeployCommand(words) ? words.slice(2) : []
   const { values: options, positionals } = parseArgs({ args, options: OPTIONS, strict: false })
   const paths = (options['compose-file'] ?? []).flatMap(list => String(list).split(','))
-  const files = await Promise.all(paths.map(path => readStackSection(path, section)))
-  const entries = [...Map.groupBy(files.flat(), ([name]) => name)].map(([name, found]) => {
+  return { stack: positionals.at(-1) ?? '', paths, files: await Promise.all(paths.map(readStackFile)) }
+}
+
+/** A later file replaces the values of an earlier one. */
+function mergeSection(files: readonly StackFile[], section: StackSection): readonly FileEntry[] {
+  const entries = files.flatMap(readSection => readSection(section))
+  return [...Map.groupBy(entries, ([name]) => name)].map(([name, found]) => {
     const parts = found.map(([, settings]) => settings)
-    // A later file replaces the values of an earlier one.
     const byPath = new Map(parts.flatMap(part => listValues(part)).map(value => [value.path.join('\0'), value]))
-    return { name, parts, values: [...byPath.values()] }
+    return { section, name, parts, values: [...byPath.values()] }
   })
-  return { stack: positionals.at(-1) ?? '', paths, entries }
 }
 
 /** The options of `docker stack deploy` that take a value. */
@@ -121,15 +145,24 @@ function readMount(mount: unknown): readonly [target: string, source: string] {
   return [asText(mount.target), mount.type === 'bind' && /^\w(?!:)/.test(source) ? `./${source}` : source]
 }
 
+/** `$$`, `$NAME`, or a name in braces. Its modifier is a default, as in `:-info`, or a demand, as in `:?`. */
+const VARIABLE = /\$(?:\$|\{(\w+)([^}]*)\}|([a-z_]\w*))/gi
+const DEFAULT_VALUE = /^:?-(.*)/s
+
+const fillVariables = (text: string, environment: NodeJS.ProcessEnv): string =>
+  text.replaceAll(VARIABLE, (found, braced, modifier = '', bare) =>
+    found === '$$' ? '$' : environment[braced ?? bare] || (DEFAULT_VALUE.exec(modifier)?.[1] ?? ''),
+  )
+
 /**
  * Finds the variables without a value and without a default. A `$` inside a password also starts a variable, so only the
  * key is named where the name may be part of one.
  */
 function findEmptyVariables({ path, text }: FileValue, environment: NodeJS.ProcessEnv): readonly string[] {
   const key = path.findLast(part => !/^\d+$/.test(part)) ?? ''
-  return [...text.matchAll(/\$(?:\$|\{(\w+)\}|\{[^}]*\}|([a-z_]\w*))/gi)].flatMap(([found, braced, bare]) => {
+  return [...text.matchAll(VARIABLE)].flatMap(([found, braced, modifier, bare]) => {
     const name = braced ?? bare
-    if (name === undefined || environment[name]) return []
+    if (name === undefined || modifier || environment[name]) return []
     const isPublic = /^[A-Z_\d]+$/.test(name) && (found === text || maskSetting(key, text).includes(found))
     return braced !== undefined || isPublic ? `$${name}` : `a variable in ${key}`
   })

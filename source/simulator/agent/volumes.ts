@@ -36,14 +36,14 @@ export function createVolumes(world: World, machine: Machine, { id }: Container,
  */
 function listMounts(task: StoredTask, machine: Machine): readonly ApiMount[] {
   const { Image = '', Mounts } = task.spec.ContainerSpec ?? {}
-  const folder = guessDataFolder(Image)
   const mounts = (Mounts ?? []).map(mount =>
     mount.Source?.includes('{{')
       ? { ...mount, Source: expandFields(mount.Source, listTemplateValues(task, machine.name)) ?? mount.Source }
       : mount,
   )
-  const isMounted = mounts.some(({ Target = '' }) => Target.replace(/\/$/, '') === folder)
-  return folder === null || isMounted ? mounts : [...mounts, { Type: 'volume', Target: folder }]
+  const targets = mounts.map(({ Target = '' }) => Target.replace(/\/$/, ''))
+  const folder = guessDataFolder(Image, targets)
+  return folder === null || targets.includes(folder) ? mounts : [...mounts, { Type: 'volume', Target: folder }]
 }
 
 export function removeAnonymousVolumes(world: World, machine: Machine, { id }: Container): void {

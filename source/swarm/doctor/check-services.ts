@@ -14,11 +14,12 @@ import {
   mayHaveLeftData,
 } from '../cluster/data/local-data.ts'
 import { findSharedData } from '../cluster/data/shared-data.ts'
+import { findSharedNames } from '../cluster/data/shared-names.ts'
 import { findNotableServices } from '../cluster/notable.ts'
 import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
 import { hasUnfinishedUpdate } from '../cluster/updates/update-progress.ts'
 import type { Service } from '../snapshot/service.ts'
-import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
+import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFinding } from './finding.ts'
 import { formatSubjects, serviceSubject, slotSubject } from './subject.ts'
 
 /**
@@ -103,6 +104,21 @@ export function checkSharedData({ services }: JoinedParts): readonly CheckResult
   )
 }
 
+/** Finds well-known stores of different stacks that answer to one name. */
+export const checkSharedNames = ({ snapshot }: Cluster, { networks }: DiagnosisContext): readonly CheckResult[] =>
+  findSharedNames(snapshot.services).flatMap(({ name, networkId, services }) =>
+    groupIntoFinding(
+      services.map(service => serviceSubject({ service })),
+      {
+        id: `shared-name ${networkId} ${name}`,
+        kind: 'shared-name',
+        severity: 'advice',
+        name,
+        network: networks.find(({ id }) => id === networkId)?.name ?? null,
+      },
+    ),
+  )
+
 /** Finds services that do not run on the nodes with their data. */
 export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
   findNotableServices(cluster.services).flatMap(entry => {
@@ -149,6 +165,10 @@ export const SERVICE_EXPLANATIONS = {
   'shared-data': ({ source, subjects }) => ({
     text: `${formatCount(subjects.length, 'database')} write to the same data in ${source}`,
     why: 'That can destroy it. Without --prune, a service that is renamed in a stack file also runs under its old name',
+  }),
+  'shared-name': ({ name, network, subjects }) => ({
+    text: `${formatCount(subjects.length, 'database')} answer to the name ${name} on ${network ?? 'one network'}`,
+    why: 'A client that uses this name may reach the database of another stack',
   }),
   'invalid-label': ({ value, subjects: [first] }) => ({
     text: `The label ${KEEPS_RUNNING_LABEL} of ${first.name} is ignored: "${value}" is not true or false`,

@@ -11,7 +11,7 @@ import { checkNodeSetup, checkNodes } from './check-nodes.ts'
 import { checkEngineRestarts, checkOutages } from './check-outages.ts'
 import { checkRedundancy } from './check-redundancy.ts'
 import { checkRoles } from './check-roles.ts'
-import { checkImages, checkLabels, checkLocalData, checkSharedData } from './check-services.ts'
+import { checkImages, checkLabels, checkLocalData, checkSharedData, checkSharedNames } from './check-services.ts'
 import { checkSlots } from './check-slots.ts'
 import { checkUpdateStates } from './check-updates.ts'
 import {
@@ -90,6 +90,7 @@ export const CHECKS: readonly CheckDefinition[] = [
   { check: checkOutages, reads: 'context', isInReports: true },
   { check: checkRoles, reads: 'context', isInReports: true },
   { check: checkFreeAddresses, reads: 'context', isInReports: false },
+  { check: checkSharedNames, reads: 'context', isInReports: false },
   { check: checkOverlays, reads: 'context', isInReports: false },
   { check: checkKnownFaults, reads: 'context', isInReports: false },
   { check: checkHealth, reads: 'context', isInReports: false },
@@ -168,6 +169,7 @@ const RANKS = [
   ['node-down', 'network-fault'],
   ['node-flapping', 'engine-restarted', 'agent-stuck', 'agent-was-stuck', 'data-left', 'low-disk', 'rotation-waits'],
   ['shared-data'],
+  ['shared-name'],
   ['mixed-versions'],
   // The overview often has one row for tips, and the tips below about the managers can stay for years.
   ['no-tolerance', 'idle-node'],

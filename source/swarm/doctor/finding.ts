@@ -202,6 +202,8 @@ type FindingData =
   | { readonly kind: 'invalid-label'; readonly value: string }
   /** The subjects are well-known stores that run on one volume or path. */
   | { readonly kind: 'shared-data'; readonly source: string }
+  /** The subjects are well-known stores of different stacks. `network`: `null` if the networks were not read. */
+  | { readonly kind: 'shared-name'; readonly name: string; readonly network: string | null }
   /** `services`: the names of those without a reservation or limit, by the ID of the manager. */
   | { readonly kind: 'unreserved-on-manager'; readonly services: ReadonlyMap<string, readonly string[]> }
   | { readonly kind: 'no-spare-node'; readonly because: 'placement' | 'host-port' | 'max-replicas' }

@@ -41,6 +41,22 @@ export const explainOtherContent = (kind: string, name: string): string =>
 export const isIgnoredKeyNotice = (line: string): boolean =>
   /^(?:Ignoring (?:unsupported|deprecated) options:|container_name: Setting |expose: Exposing )/.test(line)
 
+/** A port whose address the docker CLI has dropped. `published`: one port, a range, or `''` if Swarm chooses it. */
+export type IgnoredAddress = {
+  readonly address: string
+  readonly published: string
+  readonly target: number
+  readonly protocol: string
+}
+
+/** `null` for other lines. Source: docker/cli opts/swarmopts/port.go (ConvertPortToPortConfig) */
+export function readIgnoredAddress(line: string): IgnoredAddress | null {
+  const [, address, published = '', target, protocol = ''] = IGNORED_ADDRESS.exec(line) ?? []
+  return address === undefined ? null : { address, published, target: Number(target), protocol }
+}
+
+const IGNORED_ADDRESS = /ignoring IP-address \(\[?([\da-f.:]+)\]?:([\d-]*):(\d+)\/(\w+)\)/i
+
 const STEP = '(?:Creating|Updating|Removing) (?:service|network|secret|config)'
 
 const NOTICES = [

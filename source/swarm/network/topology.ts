@@ -1,5 +1,5 @@
 import { parseTime } from '../../basics/durations.ts'
-import { compareNaturally } from '../../basics/text.ts'
+import { compareNaturally, sortUnique } from '../../basics/text.ts'
 import type { ApiReading } from '../api/info.ts'
 import type { ApiTask } from '../api/task.ts'
 import { DEFAULT_DATA_PATH_PORT } from '../rules/overlay.ts'
@@ -104,7 +104,7 @@ export function listServicesBetween(
       .filter(task => isAttached(task) && ends.has(task.node))
       .map(({ service }) => service.name)
   })
-  return [...new Set(names)].toSorted(compareNaturally)
+  return sortUnique(names)
 }
 
 function placeTasks({ services, tasks }: ApiReading, nodes: readonly NetworkNode[]): readonly NetworkTask[] {

@@ -12,6 +12,8 @@ export type NodeHealth = {
   readonly lacksMemoryCgroup?: true
   /** The names of running containers that are no tasks. Missing if the engine has not listed them, and in recordings. */
   readonly otherContainers?: readonly string[]
+  /** The IDs of ended tasks whose containers run, as after `docker restart`. Recordings leave them out. */
+  readonly leftoverTaskIds?: readonly string[]
   /** The machine's IP addresses, only for the connected manager. Recordings leave them out. */
   readonly addresses?: readonly string[]
 }

@@ -154,7 +154,13 @@ export function guessStore(image: string, targets: readonly string[] = []): Stor
 }
 
 /** `:15-alpine`, or `''`. */
-const readTag = (image: string): string => image.slice(repositoryOf(image).length).split('@', 1)[0] ?? ''
+const readWholeTag = (image: string): string => image.slice(repositoryOf(image).length).split('@', 1)[0] ?? ''
+
+/** Leaves out a commit, whose first digits would look like a version. */
+const readTag = (image: string): string => readWholeTag(image).replace(COMMIT, ':')
+
+/** A hexadecimal word with a letter, or with at least seven digits. `17beta1` has other letters too. */
+const COMMIT = /^:(?:\d*[a-f][\da-f]*|\d{7,})(?![\da-z])/
 
 /** False if the folder depends on the version, and the tag has none. */
 export const hasKnownFolder = ({ tag }: Store, image: string): boolean => tag?.test(readTag(image)) ?? true
@@ -179,9 +185,12 @@ export const isOfficialDatabase = (image: string): boolean =>
 /** Without Redis, because a cache often has no volume on purpose. */
 const OFFICIAL_DATABASE = /^(?:postgres|mysql|mariadb|mongo|neo4j|rabbitmq|cassandra|couchdb|elasticsearch)$/
 
-/** The volume that an image probably declares. */
-export function guessDataFolder(image: string): string | null {
-  const store = guessStore(image)
+/**
+ * The volume that an image probably declares. A tag without a version is the latest one, except for a commit: that build may
+ * have any version, so the `targets` of the mounts choose.
+ */
+export function guessDataFolder(image: string, targets: readonly string[]): string | null {
+  const store = guessStore(image, COMMIT.test(readWholeTag(image)) ? targets : [])
   return store !== null && STORES_WITH_VOLUME.includes(store) ? store.folder : null
 }
 

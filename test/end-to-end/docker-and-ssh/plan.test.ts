@@ -68,6 +68,16 @@ secrets: { key: { file: key.txt } }`,
     assert.deepEqual([...new Set(proxy.asked.slice(from).map(({ method }) => method))], ['GET'])
   })
 
+  test(`docker ${cli.version}: a port whose address Swarm ignores gets advice`, async t => {
+    const { plan, directory } = await serveShop(t)
+    const file = join(directory, 'stack.yml')
+    const ports = ['127.0.0.1:5432:5432', '0.0.0.0:5433:5433', '5434:5434']
+    writeFileSync(file, JSON.stringify({ version: '3.8', services: { db: { image: 'db:1', ports } } }))
+    const { code, out } = await plan('--', cli.path, 'stack', 'deploy', '-c', file, 'shop')
+    assert.equal(code, 2)
+    assert.ok(out.startsWith('! shop_db: port 5432 opens on every address: Swarm ignores 127.0.0.1\n\n'), out)
+  })
+
   test(`docker ${cli.version}: an error about a stack file does not quote a value`, async t => {
     const { plan, directory } = await serveShop(t)
     const file = join(directory, 'stack.yml')

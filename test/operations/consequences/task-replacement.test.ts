@@ -30,7 +30,7 @@ describe('the pace of an update', () => {
     assert.deepEqual(ask({ name: 'api', replicas: 0, updateOrder: 'start-first' }, []), [
       'Force update api?',
       'No tasks to replace',
-      'Image stays the same: api:1',
+      "api:1 isn't pinned: a node may start another build of this tag",
       'Enter: yes',
     ])
   })
@@ -48,7 +48,7 @@ describe('an outage', () => {
       'Force update api?',
       'Replaces 1 task (new task starts first)',
       'Needs room for 1 more task during the update',
-      'Image stays the same: api:1',
+      "api:1 isn't pinned: a node may start another build of this tag",
       'Enter: no',
     ])
   })
@@ -95,7 +95,7 @@ test('the update of a global service skips paused nodes', () => {
     'Force update agent?',
     'Replaces 1 task on 1 node (old task stops first)',
     'Skips paused nodes: w1',
-    'Image stays the same: agent:1',
+    "agent:1 isn't pinned: a node may start another build of this tag",
     'Enter: no',
   ])
 })

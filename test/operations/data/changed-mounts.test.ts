@@ -55,6 +55,28 @@ describe('an update that keeps a volume', () => {
     ['moves PGDATA with it', at(DATA), { ...at('/pg'), Env: ['PGDATA=/pg'] }, ''],
     ['adds a slash to its path', at(DATA), at(`${DATA}/`), ''],
     ['changes only the tag', at(DATA), { Image: 'postgres:15.9-alpine' }, ''],
+    ...[
+      ['14ab3f2', '27c90de'],
+      ['14ab', '17c9-dirty'],
+      ['1403572', '2790413'],
+    ].map(([from, to]) => [
+      `goes from the commit ${from} to ${to}`,
+      { ...at(DATA), Image: `shop/postgres:${from}` },
+      { Image: `shop/postgres:${to}` },
+      '',
+    ]),
+    ...[
+      ['17beta1', 17],
+      ['18rc1', 18],
+      ['16-alpine', 16],
+      ['16-27c90de', 16],
+      ['27c90de-pg16', 16],
+    ].map(([tag, major]) => [
+      `gets the version ${tag}`,
+      at(DATA),
+      { Image: `postgres:${tag}` },
+      `red db can't read its data in db: the files are from version 15. Migrate them to ${major} first`,
+    ]),
     ['pins the version', { ...at(PARENT), Image: 'postgres:latest' }, { Image: 'postgres:18' }, ''],
     [
       'has a tag without a version',

@@ -1,11 +1,16 @@
 /* A false "harmful" stops a pipeline. These deploys are not harmful, whether or not the nodes are read. */
 import assert from 'node:assert/strict'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
 import { addInventoryProblems } from '../../../source/operations/commands/inventory-problems.ts'
+import { judgeCluster } from '../../../source/operations/remedies/judge-cluster.ts'
+import { readDeployedServices } from '../../../source/planning/sandbox/read-deploys.ts'
 import { NO_INVENTORY } from '../../../source/swarm/cluster/data/inventory.ts'
-import { planRequests, printPlan, withContainer } from '../../helpers/operations/command-plans.ts'
+import { planRequests, printPlan, withContainer, withTaskSettings } from '../../helpers/operations/command-plans.ts'
 import { serviceIdIn } from '../../helpers/planning-builders.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { readCluster } from '../risks/play-confirmation.ts'
 
@@ -76,6 +81,8 @@ for (const [what, before, after] of [
     { ...POSTGRES, Mounts: [...POSTGRES.Mounts, volume('old', '/backups')] },
     { Mounts: [...POSTGRES.Mounts, volume('new', '/backups')] },
   ],
+  ['a move from Bitnami with its mount', on('bitnami/postgresql:16', volume('data', '/bitnami/postgresql')), POSTGRES],
+  patch('reg.example/shop/postgres:14ab3f2', 'reg.example/shop/postgres:27c90de', DATA),
   ['Redis as a cache', on('redis:7.4.0'), { Image: 'redis:7.4.1' }],
   ['Redis as a cache that drops its volume', on('redis:7.4.0', volume('cache', '/data')), { Mounts: [] }],
   ['Valkey on a new volume', on('valkey/valkey:8', volume('old', '/data')), { Mounts: [volume('new', '/data')] }],
@@ -95,3 +102,77 @@ for (const [what, before, after] of [
       assert.equal(judgePlan(plan), 'changes', printPlan(plan))
     }
   })
+
+const onShare = (Source, device) =>
+  on('postgres:16.3', volume(Source, DATA, { VolumeOptions: { DriverConfig: { Options: { o: 'addr=nas', device } } } }))
+const ELASTIC = on('elasticsearch:8.17.0')
+
+/* Each row lists services: name, container, network, alias and replicas. The last one is deployed beside the others. */
+for (const [what, ...services] of [
+  [
+    'two databases in different folders of one share',
+    ['north_db', onShare('north_db', ':/data/north'), 'north', 'db'],
+    ['south_db', onShare('south_db', ':/data/south'), 'south', 'db'],
+  ],
+  [
+    'two stacks with db on their own networks',
+    ['prod_db', on('mysql:8.4.1'), 'prod', 'db'],
+    ['staging_db', on('mysql:8.4.1'), 'staging', 'db'],
+  ],
+  ['three Elasticsearch services with one alias', ...[1, 2, 3].map(n => [`logs_es${n}`, ELASTIC, 'public', 'es'])],
+  [
+    'two stacks with web on one network',
+    ['prod_web', on('nginx:1.27'), 'public', 'web'],
+    ['staging_web', on('nginx:1.27'), 'public', 'web'],
+  ],
+  [
+    'a stopped database with the same name',
+    ['prod_db', on('mysql:8.4.1'), 'public', 'db', 0],
+    ['staging_db', on('mysql:8.4.1'), 'public', 'db'],
+  ],
+])
+  test(`${what}: no warning and no tip`, () => {
+    const swarm = simulatedSwarm({ managers: 1, workers: 0 })
+    for (const Name of new Set(services.map(([, , network]) => network)))
+      swarm.call('POST', '/networks/create', { Name, Driver: 'overlay' })
+    const specs = services.map(([name, container, Target, alias, replicas = 1]) => ({
+      ...withTaskSettings({ Networks: [{ Target, Aliases: [alias] }] })(
+        withContainer(container)(serviceSpec(name, { replicas })),
+      ),
+      Labels: { 'com.docker.stack.namespace': name.split('_')[0] },
+    }))
+    for (const spec of specs.slice(0, -1)) swarm.create(spec)
+    swarm.pass(120_000)
+    assertNoWarning(planRequests(swarm, ({ call }) => call('POST', '/services/create', specs.at(-1))))
+    swarm.create(specs.at(-1))
+    swarm.pass(120_000)
+    const tips = judgeCluster(readCluster(swarm)).advice.filter(({ text }) => text.includes('databases'))
+    assert.deepEqual(tips, [])
+  })
+
+function assertNoWarning(plan) {
+  assert.equal(judgePlan(plan), 'changes')
+  assert.doesNotMatch(printPlan(plan), /^[!✗]/m)
+}
+
+const planService = (spec, end) =>
+  planRequests(simulatedSwarm({ managers: 1, workers: 0 }), ({ call }) => call('POST', '/services/create', spec), end)
+
+test('a port that is meant for every address: the docker CLI has no warning for 0.0.0.0', () => {
+  const spec = { ...serviceSpec('shop_web'), EndpointSpec: { Ports: [{ PublishedPort: 80, TargetPort: 80 }] } }
+  assertNoWarning(planService(spec, { output: 'Creating service shop_web\n' }))
+})
+
+test('variables of a volume that have a value or a default, and those of an unused volume', async t => {
+  const file = join(temporaryFolder(t), 'stack.yml')
+  writeFileSync(
+    file,
+    `services: { web: { volumes: ["files:/files"] } }
+volumes:
+  files: { driver_opts: { o: "addr=\${NAS:-nas},password=a$$b", device: ":/$CUSTOMER/files" } }
+  unused: { driver_opts: { device: ":/\${OTHER}" } }`,
+  )
+  const stackServices = await readDeployedServices(['stack', 'deploy', '-c', file, 'shop'], { CUSTOMER: 'north' })
+  assert.equal(stackServices.length, 1)
+  assertNoWarning(planService(serviceSpec('shop_web'), { stackServices }))
+})

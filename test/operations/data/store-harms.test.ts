@@ -310,11 +310,56 @@ describe('a deletion', () => {
     })
 })
 
+describe('an unknown image that becomes a well-known store', () => {
+  const BITNAMI = { Image: 'bitnami/postgresql:16', ...at('/bitnami/postgresql') }
+  const judge = (swarm, change) => {
+    const planned = planRequests(swarm, ({ changeService }) => changeService('db', withContainer(change)))
+    const plan = addInventoryProblems(planned, readCluster(swarm), NO_INVENTORY)
+    return [judgePlan(plan), printPlan(plan).match(/^[✗!] db: .*its data.*/gm)]
+  }
+
+  for (const [Image, Labels, result] of [
+    ['postgres:16', {}, 'harmful'],
+    ['postgres:16', ACCEPTED, 'changes'],
+    ['reg.example/shop/postgres:16', {}, 'changes'],
+    ['opensearchproject/opensearch:2', {}, 'changes'],
+    ['redis:8', {}, 'changes'],
+  ])
+    test(`${Image} is judged as in its next update: ${result}, with the labels ${Object.keys(Labels)}`, () => {
+      const swarm = swarmWith(BITNAMI, { Labels })
+      const first = judge(swarm, { Image })
+      assert.deepEqual([first[0], first[1]?.length], [result, 1])
+      swarm.changeService('db', withContainer({ Image }))
+      swarm.pass(120_000)
+      assert.deepEqual(judge(swarm, { Env: ['A=1'] }), first)
+    })
+
+  test('the confirmation of a new image warns too', () => {
+    const swarm = swarmWith(BITNAMI)
+    assert.equal(
+      ask(swarm, changeImage(swarm, 'db', 'postgres:16')),
+      `red db loses its data at ${DATA}: its image declares an anonymous volume there`,
+    )
+  })
+
+  for (const [what, before, change] of [
+    ['a service without a mount', { Image: BITNAMI.Image }, {}],
+    ['a service that only reads its mount', { ...BITNAMI, ...at('/seed', { ReadOnly: true }) }, {}],
+    ['a script', BITNAMI, { Command: ['/backup.sh'] }],
+  ])
+    test(`${what} has no data to lose`, () =>
+      assert.deepEqual(judge(swarmWith(before), { Image: 'postgres:16', ...change }), ['changes', null]))
+})
+
 describe('two databases', () => {
   const POSTGRES = { Image: 'postgres:17', ...at(DATA) }
   const REDIS = { Image: 'redis:8', ...at('/data') }
   const on = node => ({ constraints: [`node.hostname==${node}`] })
   const path = Source => at(DATA, { Type: 'bind', Source })
+  const device = (Source, Options) => at(DATA, { Source, VolumeOptions: { DriverConfig: { Options } } })
+  const share = (Source, o, path = ':/db') => device(Source, { type: 'nfs', o, device: path })
+  const bound = Source => device(Source, { type: 'none', o: 'bind', device: '/srv/pg' })
+  const subvolume = name => device(name, { type: 'btrfs', o: `subvol=${name}`, device: '/dev/sdb' })
   const shared = (verb, source = 'data') =>
     `red new ${verb} to the same data as db: two databases in ${source} can destroy it`
 
@@ -322,6 +367,30 @@ describe('two databases', () => {
     ['one volume', {}, {}, on('node2'), shared('writes')],
     ['one path', path('/srv/pg'), path('/srv/pg/'), on('node2'), shared('writes', '/srv/pg/')],
     ['a share on two nodes', at(DATA, NFS), at(DATA, NFS), on('node3'), shared('writes')],
+    [
+      'two names for a share',
+      share('north', 'addr=nas'),
+      share('south', 'addr=nas,rw'),
+      on('node3'),
+      shared('writes', '/db'),
+    ],
+    ['a server in the device', share('north', 'addr=nas'), share('south', '', 'nas:/db/'), {}, shared('writes', '/db')],
+    ['two names for a path', bound('north'), bound('south'), on('node2'), shared('writes', '/srv/pg')],
+    ['a volume on the path of the other', path('/srv/pg'), bound('south'), on('node2'), shared('writes', '/srv/pg')],
+    ['one name, with options only once', bound('data'), {}, on('node2'), shared('writes')],
+    ['two names for a path, on two nodes', bound('north'), bound('south'), on('node3'), ''],
+    ['one path on two servers', share('north', 'addr=nas'), share('south', 'addr=nas2'), on('node2'), ''],
+    ['one path on unknown servers', share('north', 'addr=', '/db'), share('south', 'addr=', '/db'), on('node2'), ''],
+    ['one path without a server', share('north', ''), share('south', ''), on('node2'), ''],
+    ['one name on an unknown server', share('data', 'addr='), share('data', 'addr='), {}, shared('writes')],
+    [
+      'a folder for each service',
+      ...['north', 'south'].map(name => share(name, 'addr=nas', ':/{{.Service.Name}}')),
+      {},
+      '',
+    ],
+    ['a folder for each node', ...['north', 'south'].map(name => share(name, 'addr=nas', ':/{{.Node.ID}}')), {}, ''],
+    ['two subvolumes of a disk', subvolume('north'), subvolume('south'), on('node2'), ''],
     ['a volume that one may move to', {}, {}, {}, shared('may write')],
     ['options of the server', {}, { Args: ['-c', 'log.x=1'] }, on('node2'), shared('writes')],
     ['an entrypoint', {}, { Command: ['docker-entrypoint.sh', 'postgres'] }, on('node2'), shared('writes')],

@@ -423,3 +423,73 @@ test('a rollback whose image is gone is repaired by a second one', t => {
   assert.match(found.page, /^fix: Roll back again: the newer version has worked/m)
   assertFirstCommand(found, ROLLBACK)
 })
+
+describe('a version that has worked, and has crashed later', () => {
+  const MAY_FAIL = /The previous version may fail too: its tasks have crashed/
+  const AGAIN = /^If the newer version crashed for an outside reason, roll back again/
+
+  function crashAll({ swarm }) {
+    for (const { ID, Status } of swarm.tasks('app'))
+      if (Status.State === 'running') swarm.simulator.inject({ kind: 'kill-container', taskId: ID, exitCode: 1 })
+  }
+
+  /** Version 2 works for ten minutes. Then it crashes after `afterMs`, and so does version 1. */
+  function breakBoth(context, { replicas = 1, afterMs = 1_000 } = {}) {
+    const seen = update(watch(context, specOf('app', { replicas })), 'app', withImage('shop/app:2')).pass(600, 60)
+    for (const image of ['shop/app:2', 'shop/app:1']) setBehaviour(seen, image, exits(afterMs))
+    crashAll(seen)
+    return seen.pass(30 + (3 * afterMs) / 1_000, 5)
+  }
+
+  const listRollbackRisks = seen =>
+    findRisks([{ kind: 'roll-back', ...serviceOn(seen.swarm, 'app') }], seen.app.state.swarm.reading.cluster)
+      .map(({ text }) => text)
+      .join('\n')
+
+  test('is the first fix of a rollback that fails, and a resume warns that it ends this way back', t => {
+    const seen = breakBoth(t)
+    applyCommand(seen.swarm, ROLLBACK)
+    setBehaviour(seen, 'shop/app:2', { exit: null })
+    const found = look(seen.pass(60, 5))
+    assertFirstCommand(found, ROLLBACK)
+    const [first, ...others] = found.doctor.split('\n')
+    assert.match(first, AGAIN)
+    assert.match(first, MAY_FAIL)
+    assert.match(others.join('\n'), /^Or resume .*No rollback afterwards: app can't return to shop\/app:2/m)
+    applyCommand(seen.swarm, ROLLBACK)
+    assert.equal(seen.pass(400, 100).status().code, 0)
+  })
+
+  for (const options of [{}, { replicas: 3 }, { afterMs: 25_000 }, { afterMs: 70_000 }])
+    test(`is tried once if the outside cause lasts: ${JSON.stringify(options)}`, t => {
+      const seen = breakBoth(t, options)
+      const steps = [1, 2, 3].map(() => {
+        const found = look(seen)
+        if (found.commands[0] !== undefined) applyCommand(seen.swarm, found.commands[0])
+        seen.pass(30 + (3 * (options.afterMs ?? 1_000)) / 1_000, 5)
+        return found
+      })
+      assert.match(steps[0].doctor, /^If the last update is the cause, roll it back/)
+      assert.match(steps[1].doctor, AGAIN)
+      for (const found of [steps[2], look(seen)]) {
+        assertNoRollback(found)
+        assert.doesNotMatch(found.doctor, /Return to|No rollback afterwards/)
+      }
+    })
+
+  for (const [what, crashes, seconds, isWarned] of [
+    ['its last tasks have crashed', 3, 10, true],
+    ['it has run well after its crashes', 3, 120, false],
+    ['it has run well after a single crash', 1, 900, false],
+  ])
+    test(`${isWarned ? 'may fail too' : 'gets no warning'} if ${what}`, t => {
+      const seen = watch(t, specOf('app'))
+      for (let count = 0; count < crashes; count++) {
+        crashAll(seen)
+        seen.pass(10, 5)
+      }
+      update(seen.pass(seconds, 10), 'app', withImage('crash:1')).pass(60, 5)
+      assertFirstCommand(look(seen), ROLLBACK)
+      assert.equal(MAY_FAIL.test(listRollbackRisks(seen)), isWarned)
+    })
+})

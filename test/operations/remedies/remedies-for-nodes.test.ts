@@ -83,6 +83,12 @@ test('more managers are suggested unless a member is unreachable', () => {
   ])
 })
 
+test('a node that is down may be running behind a firewall', () => {
+  const [start, check] = listRemedies('node-down', { nodes: [...managers(1), apiNode({ name: 'w1', state: 'down' })] })
+  assert.match(start, /^Start w1's machine/)
+  assert.match(check, /^If the machine is on, read the log of its engine, and check port 2377/)
+})
+
 test('a manager that answers but is listed as Down gets its old address again', () => {
   const mock = REPORTED_SWARMS['moved-network']
   const advice = adviceOn('office', mock)

@@ -20,7 +20,6 @@ import {
   assertFirstCommand,
   assertNoRollback,
   countRunning,
-  exits,
   look,
   MIB,
   NO_PATH,
@@ -79,6 +78,7 @@ const rollBack = ({ swarm }) => ({ kind: 'roll-back', ...serviceOn(swarm, 'app')
 
 describe('a broken hotfix for a version that has worked, and then crashed', () => {
   const hotfix = seen => update(seen, 'app', withImage('crash:1'))
+  const MAY_FAIL_TOO = 'yellow: The previous version may fail too: its tasks have crashed'
 
   for (const [past, play] of Object.entries({
     'two crashes': seen => crash(seen, 2),
@@ -89,7 +89,7 @@ describe('a broken hotfix for a version that has worked, and then crashed', () =
       const seen = hotfix(play(watch(t, specOf('app')))).pass(14, 2)
       assert.match(look(seen).page, IF_CAUSE)
       assertFirstCommand(look(seen), ROLLBACK)
-      assert.deepEqual(confirm(seen, rollBack(seen)).notes, [])
+      assert.deepEqual(confirm(seen, rollBack(seen)).notes, [MAY_FAIL_TOO])
       assert.match(look(seen.pass(60, 4)).doctor, /Or resume the update .*No rollback afterwards/)
       assertFirstCommand(look(fresh(t, seen)), ROLLBACK)
       applyCommand(seen.swarm, ROLLBACK)
@@ -124,9 +124,7 @@ describe('a broken hotfix for a version that has worked, and then crashed', () =
     const seen = hotfix(crash(fresh(t, before), 3)).pass(60, 4)
     assertNoRollback(look(seen))
     assert.match(look(seen).doctor, /Resume the update .*No rollback afterwards/)
-    assert.deepEqual(confirm(seen, rollBack(seen)).notes, [
-      'yellow: The previous version may fail too: its tasks have crashed',
-    ])
+    assert.deepEqual(confirm(seen, rollBack(seen)).notes, [MAY_FAIL_TOO])
   })
 
   test('returns to the old image with that condition after a second one', t => {
@@ -137,13 +135,6 @@ describe('a broken hotfix for a version that has worked, and then crashed', () =
   test('returns to it with that condition although no other service is down', t => {
     const seen = update(hotfix(crash(watch(t, specOf('app')), 2)).pass(40, 4), 'app', withVariable).pass(40, 4)
     assert.match(look(seen).page, /^fix: If the last update is the cause, return to shop\/app:1$/m)
-  })
-
-  test('is not deployed again after its rollback, if it has worked and crashed too', t => {
-    const seen = crash(update(watch(t, specOf('app')), 'app', withImage('shop/app:2')).pass(600, 60), 3)
-    setBehaviour(seen, 'shop/app:1', exits(1_000))
-    applyCommand(seen.swarm, ROLLBACK)
-    assert.deepEqual(look(seen.pass(60, 4)).commands, ['docker service update app'])
   })
 
   const limitTo = bytes => template => Object.assign(template.Resources, { Limits: { MemoryBytes: bytes } })

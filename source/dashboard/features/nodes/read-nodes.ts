@@ -2,6 +2,7 @@ import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { listServiceContainers, listTaskContainers } from '../../../swarm/cluster/data/inventory.ts'
+import { listEndedTaskIds } from '../../../swarm/cluster/engines/leftover-containers.ts'
 import {
   hasNodeRefusedLogin,
   isSshFailure,
@@ -114,7 +115,10 @@ function createEffect(
   { requestId, topic }: NonNullable<RequestsToNode['pending']>,
 ): Effect {
   const request = { requestId, target: createNodeTarget(state, entry) }
-  if (topic === 'health') return { kind: 'read-health', ...request, neededImages: listNeededImages(cluster.snapshot) }
+  if (topic === 'health') {
+    const endedTaskIds = listEndedTaskIds(entry.node.id, cluster)
+    return { kind: 'read-health', ...request, neededImages: listNeededImages(cluster.snapshot), endedTaskIds }
+  }
   if (topic === 'container') {
     const tasks = listUnreadTasks(state).filter(({ nodeId }) => nodeId === entry.node.id)
     return { kind: 'read-containers', ...request, tasks: tasks.map(({ id, containerId }) => ({ id, containerId })) }

@@ -2,6 +2,7 @@ import { formatDuration } from '../../../basics/durations.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
 import { colourOf } from '../../../operations/consequences/consequence.ts'
+import { explainFailedChecks } from '../../../operations/maintenance/ask-maintenance.ts'
 import {
   BUILT_IN_NAMES,
   type CommandSystem,
@@ -18,6 +19,7 @@ import { isLocalNode, type MaintainedNode, workProgressOf } from '../../../opera
 import { explainShortages } from '../../../operations/maintenance/maintenance-plan.ts'
 import { chooseRebootCommand, MASKED_WORK } from '../../../operations/maintenance/node-work.ts'
 import { listWorkWarnings, mayReboot } from '../../../operations/maintenance/work-warnings.ts'
+import { findNewRisks } from '../../../operations/risks/find-new-risks.ts'
 import { findInventoryRisks, isAboutData } from '../../../operations/risks/inventory-risks.ts'
 import type { Risk } from '../../../operations/risks/risk.ts'
 import { RISK_COLOURS } from '../../../operations/risks/risk-kinds.ts'
@@ -31,18 +33,22 @@ import {
 } from '../../state/maintenance.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
-import { findRestartNotes } from './maintenance-checks.ts'
+import { findOpenChecks, findRestartNotes } from './maintenance-checks.ts'
 import { listNextMoves } from './maintenance-inputs.ts'
 import { keyLine, type MaintenanceLine, riskLine, weightedLine } from './maintenance-line.ts'
 
-/** The effects and the commands, for the decision to start or to continue. The texts of named commands come last. */
+/** The failed checks, the effects and the commands, for the decision to start or to continue. The texts of named commands come last. */
 export function listWorkPlanLines(state: State, run: MaintenanceRun): readonly MaintenanceLine[] {
   const { work, nodes } = run.maintenance
   if (work === undefined) return []
   const { condition, limitMs } = work
   const commands = listCommands(run).map(command => ({ ...command, name: findCommandName(state, command.source) }))
+  // While a node is drained, the checks of the others would count its tasks as missing.
+  const checks = run.phase === 'proposed' || run.phase === 'found' ? findOpenChecks(state, run) : []
+  const checkedRisks = checks.flatMap(({ check }) => check.risks ?? [])
   return [
-    ...listShortageLines(run, findImageRisks(state, run)),
+    ...explainFailedChecks(checks).map(line => riskLine(colourOf(line), line.text)),
+    ...listShortageLines(run, findImageRisks(state, run), checkedRisks),
     ...commands.flatMap(({ label, name, text }) => splitCommand('plain', label, name ?? text)),
     ...findRestartNotes(state, nodes).map(text => weightedLine('plain', text)),
     weightedLine(
@@ -96,10 +102,14 @@ const findImageRisks = ({ swarm: { reading, inventory } }: State, { maintenance 
         risk => !isAboutData(risk),
       )
 
-/** The copy presumes that every node has every image, so its times are wrong for a service that stays down. */
+/**
+ * The copy presumes that every node has every image, so its times are wrong for a service that stays down.
+ * `checkedRisks` have their lines already.
+ */
 function listShortageLines(
   { session: { plan } }: MaintenanceRun,
   imageRisks: readonly Risk[],
+  checkedRisks: readonly Risk[],
 ): readonly MaintenanceLine[] {
   if (plan === null) return []
   const { result } = plan
@@ -112,7 +122,7 @@ function listShortageLines(
   const untried = `The copy did not get to ${formatCount(untriedCount, 'node')}: their effects are unknown`
   const lines = [
     ...(untriedCount === 0 ? [] : [weightedLine('warning', untried)]),
-    ...summariseRisks(imageRisks).map(risk => riskLine(colourOf(risk), risk.text)),
+    ...summariseRisks(findNewRisks(checkedRisks, imageRisks)).map(risk => riskLine(colourOf(risk), risk.text)),
     ...explainShortages(shortages.filter(({ service }) => !downNames.includes(service))).map(({ kind, text }) =>
       riskLine(RISK_COLOURS[kind], text),
     ),
@@ -120,7 +130,8 @@ function listShortageLines(
       ? []
       : [weightedLine('warning', `Not predicted, because tasks keep failing: ${formatNames(failing)}`)]),
   ]
-  return lines.length > 0 ? lines : [weightedLine('good', 'No service will be down or have too few tasks')]
+  const isHarmless = lines.length + imageRisks.length === 0
+  return isHarmless ? [weightedLine('good', 'No service will be down or have too few tasks')] : lines
 }
 
 /** `2 services down, 5 services with too few tasks`, for a plan that does not fit on the screen. */

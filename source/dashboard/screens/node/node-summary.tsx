@@ -4,13 +4,15 @@ import { formatShortDuration } from '../../../basics/durations.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { formatAvailability, formatLabels, formatPlatform } from '../../../swarm/cluster/docker-format.ts'
+import { formatLeftoverContainers } from '../../../swarm/cluster/engines/leftover-containers.ts'
 import { formatBusyTasks } from '../../../swarm/cluster/slots/find-activity.ts'
 import { joinRows, type Row, span } from '../../../text/row.ts'
-import { availabilityLook, nodeStateLook, QUIET } from '../../../text/theme/theme.ts'
+import { availabilityLook, nodeStateLook, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { displayNow } from '../../state/clock.ts'
 import { isStale, withShownCounts } from '../../state/last-known.ts'
+import { findAllHealth } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 import { describeRole } from '../nodes/manager-status.ts'
 import { formatMachineState } from '../nodes/nodes.tsx'
@@ -26,7 +28,7 @@ export function NodeSummary({ entry, height }: { readonly entry: ClusterNode; re
     <Summary height={height} title={title} note={drawReservedAndUsed(state, entry)}>
       <Line>{statusRow(entry, state)}</Line>
       <Line>{machineRow(entry)}</Line>
-      <Line>{[span('labels ', QUIET), span(formatLabels(entry.node.labels) || 'none')]}</Line>
+      <Line>{labelRow(entry, state)}</Line>
     </Summary>
   )
 }
@@ -62,6 +64,16 @@ function machineRow({ node }: ClusterNode): Row {
         ]
       : [[span('engine and platform not known yet', QUIET)]]),
     [span(node.id, QUIET)],
+  ])
+}
+
+/** A leftover container comes first, because the list of tasks does not show it. */
+function labelRow(entry: ClusterNode, state: State): Row {
+  const cluster = state.swarm.reading?.cluster
+  const leftovers = cluster && formatLeftoverContainers(entry, findAllHealth(state).get(entry.node.id), cluster)
+  return joinRows([
+    ...(leftovers ? [[span(`Runs ${leftovers}`, WARNING)]] : []),
+    [span('labels ', QUIET), span(formatLabels(entry.node.labels) || 'none')],
   ])
 }
 

@@ -23,6 +23,7 @@ export const NODE_SCREEN = {
   exists: ({ ref }, cluster) => ref?.kind === 'node' && cluster.nodeById.has(ref.id),
   layout: layoutNode,
   Summary: ShownNodeSummary,
+  nodeNeeds: state => ({ health: listShownNode(state) }),
   details: (state, shownPanels) => [
     ...selectedTaskDetails(state, shownPanels),
     ...(shownPanels.includes('node-facts') ? [] : [factsDetail(state, 'Details', nodeFacts(state))]),
@@ -34,12 +35,14 @@ function createDetailsPanel(): PanelDefinition<Fact, 'node-facts'> {
     name: 'node-facts',
     title: 'Details',
     facts: nodeFacts,
-    nodeNeeds: ({ state }) => {
-      const { ref } = currentView(state).screen
-      return ref?.kind === 'node' ? { usage: [ref.id], health: [ref.id] } : {}
-    },
+    nodeNeeds: ({ state }) => ({ usage: listShownNode(state) }),
     empty: 'No details yet',
   })
+}
+
+function listShownNode(state: State): readonly string[] {
+  const { ref } = currentView(state).screen
+  return ref?.kind === 'node' ? [ref.id] : []
 }
 
 function ShownNodeSummary({ height }: { readonly height: number }): ReactNode {

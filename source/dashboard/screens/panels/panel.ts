@@ -154,6 +154,8 @@ export type ScreenDefinition = {
   readonly hasCharts?: (state: State, body: Area) => boolean
   /** Fills the `top` rows of the layout. */
   readonly Summary?: ComponentType<SummaryPane>
+  /** The nodes whose engines the summary needs, whichever panels are shown. */
+  readonly nodeNeeds?: (state: State) => Partial<NodeNeeds>
   /** Stand below the last panel if that is short, the most important first. */
   readonly details?: (state: State, shown: readonly string[]) => readonly Detail[]
 }

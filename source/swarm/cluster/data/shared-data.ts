@@ -3,14 +3,15 @@
 import { posix } from 'node:path'
 import { memoize } from '../../../basics/memoize.ts'
 import type { Mount } from '../../snapshot/mount.ts'
-import { isJob, type Service } from '../../snapshot/service.ts'
-import { findDataFolder } from './store-data.ts'
+import type { Service } from '../../snapshot/service.ts'
+import { findServedFolder } from './store-data.ts'
 import { fillMountSource, isPersistent } from './task-volumes.ts'
+import { locateSource } from './volume-options.ts'
 
 export type SharedData = {
   /** Identifies the folder. */
   readonly place: string
-  /** The volume or path, with its template filled in. */
+  /** The volume or path, with its template filled in. For volumes with different names, the path of their device. */
   readonly mount: Mount
   /** At least two. */
   readonly services: readonly Service[]
@@ -24,36 +25,55 @@ export function findSharedData(
   listNodeIds: (service: Service) => readonly string[],
 ): readonly SharedData[] {
   const writers = services.flatMap(service => findWriter(service) ?? [])
-  return [...Map.groupBy(writers, ({ place }) => place)].flatMap(([place, alike]) => {
-    const [first, second] = alike
-    if (first === undefined || second === undefined) return []
-    const uses = alike.flatMap(({ service, mount }) => {
-      // On shared storage, all nodes count as one.
-      const nodeIds = new Set(listNodeIds(service).map(id => (isOnSharedStorage(mount) ? '' : id)))
-      return [...nodeIds].map(nodeId => ({ service, nodeId, isOnlyNode: nodeIds.size === 1 }))
-    })
-    const meetings = [...Map.groupBy(uses, ({ nodeId }) => nodeId).values()].filter(({ length }) => length > 1)
-    const meeting = [...new Set(meetings.flat().map(({ service }) => service))]
-    const isCertain = meetings.some(onNode => onNode.every(({ isOnlyNode }) => isOnlyNode))
-    return meetings.length === 0 ? [] : { place, mount: first.mount, services: meeting, isCertain }
-  })
+  // A node has one volume for each name, so the options of one service count for the others too.
+  const devices = new Map(writers.flatMap(({ mount, device }) => (device === null ? [] : [[mount.source, device]])))
+  const locate = ({ mount }: Writer): string => devices.get(mount.source) ?? mount.source
+  return [...Map.groupBy(writers, writer => posix.join(locate(writer), writer.folder, '/'))].flatMap(
+    ([place, alike]) => {
+      const [first, second] = alike
+      if (first === undefined || second === undefined) return []
+      const uses = alike.flatMap(({ service, mount }) => {
+        // On shared storage, all nodes count as one.
+        const nodeIds = new Set(listNodeIds(service).map(id => (isOnSharedStorage(mount) ? '' : id)))
+        return [...nodeIds].map(nodeId => ({ service, nodeId, isOnlyNode: nodeIds.size === 1 }))
+      })
+      const meetings = [...Map.groupBy(uses, ({ nodeId }) => nodeId).values()].filter(({ length }) => length > 1)
+      const meeting = [...new Set(meetings.flat().map(({ service }) => service))]
+      const isCertain = meetings.some(onNode => onNode.every(({ isOnlyNode }) => isOnlyNode))
+      const hasOneName = alike.every(({ mount }) => mount.source === first.mount.source)
+      const mount = hasOneName ? first.mount : { ...first.mount, source: locate(first).replace(SERVER, '') }
+      return meetings.length === 0 ? [] : { place, mount, services: meeting, isCertain }
+    },
+  )
 }
 
-type Writer = Pick<SharedData, 'place' | 'mount'> & { readonly service: Service }
+const SERVER = /^[^/]*:/
+
+type Writer = Pick<SharedData, 'mount'> & {
+  readonly service: Service
+  /** The files behind the mount, if they have another name than its source. */
+  readonly device: string | null
+  /** The data folder within the source. */
+  readonly folder: string
+}
 
 /** `null` unless the service runs a store with its data in a volume or path that another service can have too. */
 const findWriter = memoize((service: Service): Writer | null => {
-  const data = findDataFolder(service)
-  if (!data?.isServer || data.isPerTask || data.storage.kind !== 'mount') return null
+  const data = findServedFolder(service)
+  if (data === null || data.isPerTask || data.storage.kind !== 'mount') return null
   const { mount, pathInSource } = data.storage
-  const isStopped = service.mode.kind === 'replicated' && service.mode.replicas === 0
-  if (isJob(service) || isStopped || mount.isReadOnly || !(isPersistent(mount) || isOnSharedStorage(mount))) return null
+  if (mount.isReadOnly || !(isPersistent(mount) || isOnSharedStorage(mount))) return null
   const fill = (source: string): string =>
     fillMountSource({ ...mount, source }, service, { slot: 1, nodeId: '' }, { nodeById: new Map() })
-  const place = fill(posix.join(mount.source, pathInSource, '/'))
+  const [source, located, folder] = [
+    fill(mount.source),
+    fill(locateSource(mount.source, [service])),
+    fill(pathInSource),
+  ]
   // The rest of a template may differ between the services.
-  if (mount.source === '' || place.includes('{{')) return null
-  return { service, place, mount: { ...mount, source: fill(mount.source) } }
+  if (source === '' || `${source}${folder}`.includes('{{')) return null
+  const device = located === source || located.includes('{{') ? null : located
+  return { service, mount: { ...mount, source }, device, folder }
 })
 
 const isOnSharedStorage = ({ isNetworkShare, dataAfterMove }: Mount): boolean =>

@@ -13,7 +13,7 @@ import {
 import { startsServer, storesNothing } from '../../rules/store-commands.ts'
 import { hasNameOfTask, isWithinPath, type Mount } from '../../snapshot/mount.ts'
 import { asList, asText, asTexts } from '../../snapshot/read-field.ts'
-import type { Service } from '../../snapshot/service.ts'
+import { isJob, type Service } from '../../snapshot/service.ts'
 import { hasContainer } from '../../snapshot/task.ts'
 import type { ClusterService } from '../cluster.ts'
 import { type Inventory, NO_INVENTORY } from './inventory.ts'
@@ -79,6 +79,13 @@ export function findDataFolder(service: Service, { volumes, hostname }: Containe
     owner: store?.isOftenCache ? 'cache' : isServer ? 'database' : 'other',
     isPerTask: !isUnread && (path.includes(DEFAULT_HOSTNAME) || hasNameOfTask({ source: path })),
   }
+}
+
+/** `null` unless the service is meant to run the server of a well-known store now: it is no job, and is not at 0. */
+export function findServedFolder(service: Service): DataFolder | null {
+  const isStopped = service.mode.kind === 'replicated' && service.mode.replicas === 0
+  const data = isJob(service) || isStopped ? null : findDataFolder(service)
+  return data?.isServer ? data : null
 }
 
 /** Stands for the hostname that Docker gives to a container. */
@@ -154,8 +161,10 @@ const findPathInSource = ({ subpath = '', target }: Mount, path: string): string
 export const selectMounted = (data: DataFolder | null): MountedStorage | null =>
   data?.storage.kind === 'mount' ? data.storage : null
 
+export type TaskData = TaskStorage & Pick<DataFolder, 'owner'>
+
 /** The data that each task of a service probably deletes; `null` if there is none. */
-export function findTaskData(service: Service, { nodes }: Inventory): (TaskStorage & Pick<DataFolder, 'owner'>) | null {
+export function findTaskData(service: Service, { nodes }: Inventory): TaskData | null {
   const volumes = [...nodes.values()].find(node => node.volumes.has(service.id))?.volumes.get(service.id)
   const data = findDataFolder(service, { volumes })
   if (data === null || !('certainty' in data.storage) || data.storage.certainty === 'possible') return null

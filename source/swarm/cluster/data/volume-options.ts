@@ -21,13 +21,21 @@ export function listVolumesWithOtherOptions(service: Service, next: Service): re
 
 /**
  * Identifies the files behind a volume or path: volumes with different names can have the same device. The first of the
- * `versions` that has a volume decides its options.
+ * `versions` that has a volume decides its options. A share is `server:/path`.
  */
 export function locateSource(source: string, versions: readonly Service[]): string {
   const options = versions.map(readVolumeOptions).find(byName => byName.has(source))
   const { device = '', o = '' } = options?.get(source) ?? {}
-  return device === '' ? source.replace(FOLDER_OF_VOLUME, '$1') : findServer(o, device) + findPath(device)
+  if (device === '') return source.replace(FOLDER_OF_VOLUME, '$1')
+  const server = findServer(o, device)
+  const path = posix.join(findPath(device), FOLDER_IN_OPTIONS.exec(o)?.[1] ?? '')
+  if (server !== '') return `${server}:${path}`
+  // A scrubbed export has no addresses, so equal paths may be on different servers.
+  return o.includes('addr=') || device.startsWith(':') ? source : path
 }
+
+/** Volumes of btrfs or of an overlay have their own folders on one device. */
+const FOLDER_IN_OPTIONS = /(?:^|,)(?:subvol|subvolid|upperdir)=([^,]+)/
 
 const FOLDER_OF_VOLUME = /^\/.*\/volumes\/([^/]+)\/_data\b/
 

@@ -64,7 +64,7 @@ export type UpdateProof = {
  * A running task needs `factor` times the longest life of a crashed task, within the limits, or it may be the next to crash.
  * For an update, a task that has ended counts too, if it has lived for `maxMs`.
  */
-type ProvingRun = { readonly factor: number; readonly minMs: number; readonly maxMs: number }
+export type ProvingRun = { readonly factor: number; readonly minMs: number; readonly maxMs: number }
 
 /** The proof that each caller of `judgeSlot` needs. */
 export const SLOT_PROOF = {
@@ -100,6 +100,8 @@ export const PROVING_RUN = {
   crashLoop: { factor: 1.5, minMs: JUST_FAILED_MS, maxMs: 2 * MINUTE_MS },
   /** A short run tells another version from one that crashes, because a rollback often follows a deploy within a minute. */
   otherVersion: { factor: 2, minMs: 30 * SECOND_MS, maxMs: HOUR_MS },
+  /** A run after the last crash of a version withdraws the warning about a rollback to it. */
+  afterCrash: { factor: 2, minMs: 30 * SECOND_MS, maxMs: 10 * MINUTE_MS },
   /** A short run withdraws the failure of an operation, because the user is waiting. */
   operation: { factor: 2, minMs: 30 * SECOND_MS, maxMs: 10 * MINUTE_MS },
 } as const satisfies Record<string, ProvingRun>

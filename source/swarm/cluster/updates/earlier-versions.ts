@@ -7,13 +7,14 @@ import { isEvicted, isMissingImage } from '../../life/outcome.ts'
 import { mayHaveRun } from '../../life/task-times.ts'
 import { removeDigest } from '../../rules/images.ts'
 import { isTerminal } from '../../rules/task-states.ts'
-import type { Service } from '../../snapshot/service.ts'
+import { type Service, wasRolledBack } from '../../snapshot/service.ts'
 import type { Task } from '../../snapshot/task.ts'
 import type { Cluster, ClusterService } from '../cluster.ts'
 import { findOldVolume } from '../data/volume-options.ts'
 import { mayBeDropped } from '../placement/pending-tasks.ts'
 import { hasCrashed } from '../service-kind.ts'
-import { NEW_LOOP_CRASHES, UPDATE_PROOF } from '../slots/stability.ts'
+import { hasTaskStuckOnError } from '../slots/down-reason.ts'
+import { NEW_LOOP_CRASHES, PROVING_RUN, UPDATE_PROOF } from '../slots/stability.ts'
 import { mayPeerHaveBeenDown } from './down-peers.ts'
 import {
   hasOnlyMoreMemory,
@@ -22,9 +23,9 @@ import {
   readPreviousVersion,
   wouldBeRejectedToo,
 } from './task-version.ts'
-import { isUpdateFailing, judgeUpdate } from './update-condition.ts'
+import { isUpdateFailing, judgePauseOutlook, judgeUpdate } from './update-condition.ts'
 import { hasUnfinishedUpdate } from './update-progress.ts'
-import { findLastUpdateTime, findLastWork, hasVersionToReturnTo, listPresentCrashes } from './versions.ts'
+import { findLastUpdateTime, findLastWork, hasOtherVersion, isDeploy, listPresentCrashes } from './versions.ts'
 
 /** The evidence about the version to which a rollback leads. */
 export type PreviousVersion =
@@ -45,12 +46,52 @@ export const judgePreviousVersion = memoizeLast((entry: ClusterService, cluster:
   const crashes = listPresentCrashes(entry)
   const tasks = listPreviousTasks(entry, cluster)
   if (hasSameStartFault(entry, crashes, tasks)) return 'fails-alike'
-  const ownCrashes = tasks.filter(task => hasCrashed(task, entry.kind) && !isEvicted(task))
+  const ownCrashes = selectOwnCrashes(tasks, entry)
   const verdict = judgeRuns(tasks, ownCrashes, crashes, cluster.snapshot.takenAt)
   if (verdict !== 'worked' && wouldBeKilledToo(entry.service, ownCrashes, crashes)) return 'fails-alike'
   const isAlike = verdict === 'failed' && hasOnlyCrashedAlike(tasks, ownCrashes, crashes)
   return isAlike && !mayPeerHaveBeenDown(entry, ownCrashes, cluster) ? 'crashed-alike' : verdict
 })
+
+const selectOwnCrashes = (tasks: readonly Task[], { kind }: ClusterService): readonly Task[] =>
+  tasks.filter(task => hasCrashed(task, kind) && !isEvicted(task))
+
+/** Whether the last tasks of the previous version have crashed. An update cuts a crash loop short, so a brief run does not count. */
+export function hasPreviousVersionCrashed(entry: ClusterService, cluster: Cluster): boolean {
+  const previous = judgePreviousVersion(entry, cluster)
+  if (previous !== 'crashed-later') return previous === 'failed' || previous === 'crashed-alike'
+  const tasks = listPreviousTasks(entry, cluster).toSorted(byCreation)
+  const lastCrash = selectOwnCrashes(tasks, entry).slice(-1)
+  const later = tasks.slice(tasks.findLastIndex(task => lastCrash.includes(task)) + 1)
+  return findLastWork(later, lastCrash, cluster.snapshot.takenAt, PROVING_RUN.afterCrash) === 0
+}
+
+const byCreation = (one: Task, other: Task): number => one.createdAt - other.createdAt
+
+/**
+ * Whether a rollback fails, and a second one may help. It returns to the newer version, which may have changed the data so
+ * that the older one can't run.
+ */
+export function mayUndoRollback(entry: ClusterService, cluster: Cluster): boolean {
+  const now = cluster.snapshot.takenAt
+  const hasCrashes = judgeUpdate(entry, now) === 'failing' && judgePauseOutlook(entry, now) !== 'promising'
+  if (!isDeploy(entry.service) || !(hasCrashes || hasTaskStuckOnError(entry))) return false
+  const previous = judgePreviousVersion(entry, cluster)
+  return previous === 'crashed-later'
+    ? !hasFailedRetry(entry, cluster)
+    : previous === 'worked' || previous === 'unknown'
+}
+
+/** Whether the service has returned to its previous version once before, and the tasks of that try have only crashed. */
+function hasFailedRetry(entry: ClusterService, cluster: Cluster): boolean {
+  const previousIds = new Set(listPreviousTasks(entry, cluster).map(({ id }) => id))
+  const isPrevious = ({ id }: Task): boolean => previousIds.has(id)
+  const all = listKnownTasks(entry, cluster).toSorted(byCreation)
+  const untilLastTry = all.slice(0, all.findLastIndex(isPrevious) + 1)
+  const lastTry = untilLastTry.slice(untilLastTry.findLastIndex(task => !isPrevious(task)) + 1)
+  const crashes = selectOwnCrashes(lastTry, entry)
+  return judgeRuns(lastTry, crashes, listPresentCrashes(entry), cluster.snapshot.takenAt) === 'failed'
+}
 
 /** An update stops the last task of a crash loop. A single crash beside a task that Swarm has stopped shows no loop. */
 function hasOnlyCrashedAlike(tasks: readonly Task[], ownCrashes: readonly Task[], crashes: readonly Task[]): boolean {
@@ -147,13 +188,14 @@ const mayFailBySettings = (crash: Task, worked: Task): boolean =>
   crash.template.mounts !== worked.template.mounts || (wasKilled(crash) && hasLowerLimit(crash, worked))
 
 /**
- * The previous version of a service, while a rollback to it may be needed: the update has not finished, or none of its
- * tasks has worked. Otherwise `null`.
+ * The previous version of a service, while a rollback to it may be needed: the update has not finished, none of its
+ * tasks has worked, or it is a rollback that fails. Otherwise `null`.
  */
 export function findRollbackTarget(entry: ClusterService, cluster: Cluster): Service | null {
   const now = cluster.snapshot.takenAt
   const { service, kind, running, desired } = entry
-  if (kind === 'job' || !hasVersionToReturnTo(service)) return null
+  if (kind === 'job' || !hasOtherVersion(service)) return null
+  if (wasRolledBack(service)) return mayUndoRollback(entry, cluster) ? readPreviousVersion(service) : null
   if (judgePreviousVersion(entry, cluster) === 'fails-alike') return null
   const isUnfinished = hasUnfinishedUpdate(service) && judgeUpdate(entry, now) !== 'done'
   const isDown = kind === 'server' && running === 0 && desired > 0

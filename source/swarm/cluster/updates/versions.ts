@@ -12,7 +12,7 @@ import { hasRun } from '../data/local-data.ts'
 import { isFalseStart } from '../data/slot-home.ts'
 import { evaluatePlacement } from '../placement/placement.ts'
 import { hasCrashed, hasEndedBadly } from '../service-kind.ts'
-import { findProofMs, lifetimeOf, PROVING_RUN, UPDATE_PROOF } from '../slots/stability.ts'
+import { findProofMs, lifetimeOf, PROVING_RUN, type ProvingRun, UPDATE_PROOF } from '../slots/stability.ts'
 import { hasProbablyFailedHealthCheck } from '../slots/task-end.ts'
 import { createWantedFilter, haveSameTasks, isOnlyForced, listKnownTasks, readPreviousVersion } from './task-version.ts'
 import { hasUnfinishedUpdate } from './update-progress.ts'
@@ -68,8 +68,13 @@ export function hasNeverBeenHealthy(entry: ClusterService, cluster: Cluster): bo
 }
 
 /** The last time at which a task ran that has clearly outlived these crashed ones; 0 if none has. */
-export function findLastWork(tasks: readonly Task[], crashes: readonly Task[], now: number): number {
-  const proofMs = findProofMs(crashes, PROVING_RUN.otherVersion)
+export function findLastWork(
+  tasks: readonly Task[],
+  crashes: readonly Task[],
+  now: number,
+  run: ProvingRun = PROVING_RUN.otherVersion,
+): number {
+  const proofMs = findProofMs(crashes, run)
   return tasks.filter(mayHaveRun).reduce((last, task) => {
     const [from, to] = isTerminal(task.state) ? [task.createdAt, task.stateAt] : [task.stateAt, now]
     return to - from >= proofMs ? Math.max(last, to) : last

@@ -119,3 +119,26 @@ for (const work of ['', ' -- up'])
     assert.match(screenOf(session.press('space')), /Force update web \(3 tasks\)/)
     assert.doesNotMatch(screenOf(session), /Unbalanced, but/)
   })
+
+test('a container whose task has ended is a leftover, and need not return', () => {
+  const world = createWorld()
+  world.swarm.create(serviceSpec('shop', { constraints: ['node.hostname==node4'] }))
+  world.swarm.pass(10_000)
+  const [{ ID, Status }] = world.swarm.tasks('shop')
+  world.swarm.simulator.inject({ kind: 'kill-container', taskId: ID, exitCode: 1 })
+  world.swarm.pass(10_000)
+  const session = world.open()
+  session.health = {
+    node4: { disk: null, images: null, clock: null, otherContainers: [], leftoverTaskIds: [ID, 'deleted'] },
+  }
+  const leftover = `a leftover container of the ended task shop.1: ${Status.ContainerStatus.ContainerID.slice(0, 12)}`
+  const read = () => screenOf(session).replaceAll(/[│\s]+/g, ' ')
+  session.app.type(':node node4').press('enter')
+  assert.deepEqual(session.app.nodeReads.find(({ kind }) => kind === 'read-health').endedTaskIds, [ID])
+  session.pass(2)
+  assert.ok(read().includes(`Runs ${leftover}`), read())
+  propose(session, 'node4').pass(2)
+  assert.ok(read().includes(`A restart of node4 stops ${leftover}`), read())
+  untilStep(session.press('enter').pass(1).press('y'), 'node4 in-hand')
+  assert.equal(session.app.state.swarm.maintenance.run.maintenance.nodes[0].containers, undefined)
+})

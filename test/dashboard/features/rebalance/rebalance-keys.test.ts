@@ -119,7 +119,7 @@ test('the details of a service show the change in tasks on each node, and Enter 
     'w2: [100] 2',
     'w3: [50] 0 → 1',
     'update: Replaces 4 tasks one at a time (old task stops first)',
-    'Image stays the same: api:1',
+    "api:1 isn't pinned: a node may start another build of this tag",
     'command: docker service update --force api',
   ])
   app.press('tab', 'j', 'j', 'enter')

@@ -74,7 +74,7 @@ function nodeReportIn(event: AppEvent, before: State, after: State): NodeReport 
   if (!isStored || !event.result.ok) return null
   const report = event.result.value
   if (report.health === undefined) return report
-  const { otherContainers: _containers, addresses: _addresses, ...health } = report.health
+  const { otherContainers: _containers, leftoverTaskIds: _leftovers, addresses: _addresses, ...health } = report.health
   return { ...report, health }
 }
 
