@@ -7,6 +7,7 @@ import {
   formatPinnedImage,
   formatShortImage,
 } from '../swarm/cluster/docker-format.ts'
+import { hasRunOnlyWithMoreMemory } from '../swarm/cluster/updates/earlier-versions.ts'
 import {
   isImageReference,
   isSameRepository,
@@ -129,6 +130,9 @@ function explainImage(operation: ChangeImage, entry: ClusterService, cluster: Cl
           fullText: `Image: ${formatImageBeside(service.image, image)} → ${formatImageBeside(image, service.image)}`,
         },
     ...explainOtherImage(entry, image),
+    ...(hasRunOnlyWithMoreMemory(image, entry, cluster)
+      ? [warning('may-fail', entry, `${service.name} may fail too: this image has run only with a higher memory limit`)]
+      : []),
     ...explainChangedMounts(entry, { ...service, image }, cluster),
     ...explainReplacement(entry, cluster, image),
     ...explainFailureAction(entry, service),

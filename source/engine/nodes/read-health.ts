@@ -33,7 +33,7 @@ export async function readHealth(
     ...engine.value,
     disk,
     images: unused && summarizeImages(unused),
-    ...(containers.ok && findUnmanaged(containers.value, endedTaskIds)),
+    ...(containers.ok && findUnmanagedContainers(containers.value, endedTaskIds)),
     ...(addresses?.length && { addresses }),
   })
 }
@@ -47,7 +47,7 @@ type ListedContainer = {
 }
 
 /** Finds the running containers that Swarm does not manage. */
-function findUnmanaged(
+function findUnmanagedContainers(
   containers: readonly ListedContainer[],
   endedTaskIds: readonly string[],
 ): Pick<NodeHealth, 'otherContainers' | 'leftoverTaskIds'> {

@@ -6,9 +6,9 @@ import { shortenText } from '../../basics/text.ts'
 import {
   DAEMON_ERROR,
   findLastError,
+  isIgnoredAddressNotice,
   isIgnoredKeyNotice,
   listMessages,
-  readIgnoredAddress,
 } from '../../swarm/masking/docker-output.ts'
 import { rankColour } from '../consequences/consequence.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
@@ -114,7 +114,7 @@ export function listUnplannedOutput({ output, advice, objects, exitCode }: Comma
     advice.some(
       ({ kind }) =>
         (kind === 'ignored-key' && isIgnoredKeyNotice(line)) ||
-        (kind === 'ignored-address' && readIgnoredAddress(line) !== null),
+        (kind === 'ignored-address' && isIgnoredAddressNotice(line)),
     )
   // The docker CLI prints the names of the objects that it changes. The trouble has its error.
   const repeated = new Set([...objects.map(({ name }) => name), exitCode ? findLastError(output) : ''])

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { hasVersionToReturnTo } from '../../swarm/cluster/updates/versions.ts'
+import { hasOtherVersion } from '../../swarm/cluster/updates/versions.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { findDataEffectOfUpdate } from '../data/data-effect.ts'
@@ -24,7 +24,7 @@ export function explainServiceUpdate(update: ServiceUpdate, cluster: Cluster): r
   const entry = cluster.serviceById.get(update.serviceId)
   if (entry === undefined) return []
   const { tasks, next = entry.service } = update
-  const isRollback = hasVersionToReturnTo(entry.service) && isSameSpec(next.specs.present, entry.service.specs.previous)
+  const isRollback = hasOtherVersion(entry.service) && isSameSpec(next.specs.present, entry.service.specs.previous)
   const isReplacing = tasks !== 'kept' || resumesUpdate(entry)
   // The flags may lower the needs of the service, so nodes that are full now count too.
   const modest = { ...next, reservation: { nanoCpus: 0, memoryBytes: 0 }, maxReplicasPerNode: 0 }

@@ -46,7 +46,7 @@ export function askBeforeMaintenance(
   }
 }
 
-/** The checks that have failed, the worst first. Unlike the question, this has those too that no yes accepts. */
+/** The checks that have failed, the worst first. Unlike the question, it also lists those that the user can't accept. */
 export function explainFailedChecks(checks: readonly OpenCheck[]): readonly Consequence[] {
   const holds = checks.flatMap(({ check: { verdict, risks, text } }): readonly Consequence[] =>
     verdict === 'bad' && risks === undefined ? [{ weight: 'warning', text }] : [],

@@ -52,8 +52,12 @@ export type IgnoredAddress = {
 /** `null` for other lines. Source: docker/cli opts/swarmopts/port.go (ConvertPortToPortConfig) */
 export function readIgnoredAddress(line: string): IgnoredAddress | null {
   const [, address, published = '', target, protocol = ''] = IGNORED_ADDRESS.exec(line) ?? []
-  return address === undefined ? null : { address, published, target: Number(target), protocol }
+  // Old versions also warn of `::`, which means every address.
+  return address === undefined || address === '::' ? null : { address, published, target: Number(target), protocol }
 }
+
+/** Also matches a line whose address or port is masked. */
+export const isIgnoredAddressNotice = (line: string): boolean => line.includes('ignoring IP-address (')
 
 const IGNORED_ADDRESS = /ignoring IP-address \(\[?([\da-f.:]+)\]?:([\d-]*):(\d+)\/(\w+)\)/i
 

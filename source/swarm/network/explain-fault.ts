@@ -1,11 +1,11 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import { formatCount } from '../../basics/text.ts'
+import { formatCount, sortUnique } from '../../basics/text.ts'
 import type { PacketKind } from '../rules/network-probe.ts'
 import { GOSSIP_PORT, MTU_OPTION, needsAllIngressPorts } from '../rules/overlay.ts'
 import { formatNodeList } from './network-check.ts'
-import { listSortedNames, type NetworkFault } from './network-fault.ts'
+import type { NetworkFault } from './network-fault.ts'
 
 /** All texts are untrusted. */
 export type FaultExplanation = {
@@ -102,7 +102,7 @@ function explainBlockedTraffic(fault: NetworkFault & { readonly kind: 'blocked' 
   const { port, suspect, nodes, peers } = fault
   const text = `No ${suspect === 'port' ? '' : 'encrypted '}traffic passes ${formatPlace(fault)}`
   if (suspect === 'versions') {
-    const versions = listSortedNames([...nodes, ...peers].map(({ engineVersion }) => engineVersion))
+    const versions = sortUnique([...nodes, ...peers].map(({ engineVersion }) => engineVersion))
     return {
       text,
       cause: `Docker ${formatList(versions)} do not encrypt alike`,

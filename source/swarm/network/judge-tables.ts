@@ -1,3 +1,4 @@
+import { sortUnique } from '../../basics/text.ts'
 import { explainNodeProblem, type NodeResult } from '../nodes/node-problem.ts'
 import type { TableDifference } from './compare-tables.ts'
 import {
@@ -10,7 +11,7 @@ import {
   type PartResult,
   pairKey,
 } from './network-check.ts'
-import { listSortedNames, listSortedNodes, locateFaults, type NetworkFault, type NodePair } from './network-fault.ts'
+import { listSortedNodes, locateFaults, type NetworkFault, type NodePair } from './network-fault.ts'
 import { listServicesBetween, type NetworkTopology, type Overlay } from './topology.ts'
 
 /** The lasting differences in the tables of each node that was asked, by node ID. */
@@ -105,19 +106,19 @@ function findWrongEntries(
     mismatches.filter(mismatch => mismatch.kind === kind),
     ({ task }) => task?.id,
   )
-  const byNodes = Map.groupBy(byTask.values(), group => listSortedNames(group.map(({ from }) => from.id)).join())
+  const byNodes = Map.groupBy(byTask.values(), group => sortUnique(group.map(({ from }) => from.id)).join())
   return Array.from(byNodes.values(), groups => groups.flat()).map(group => ({
     kind,
-    entries: listSortedNames(group.flatMap(({ task }) => task?.label ?? [])),
+    entries: sortUnique(group.flatMap(({ task }) => task?.label ?? [])),
     nodes: listSortedNodes(group.map(({ from }) => from)),
     peers: listSortedNodes(group.flatMap(({ from, to }) => (from === to ? [] : to))),
     networks: listNetworkNames(group),
-    services: listSortedNames(group.flatMap(({ task }) => task?.service ?? [])),
+    services: sortUnique(group.flatMap(({ task }) => task?.service ?? [])),
   }))
 }
 
 const listNetworkNames = (mismatches: readonly Mismatch[]): readonly string[] =>
-  listSortedNames(mismatches.map(({ overlay }) => overlay.network.name))
+  sortUnique(mismatches.map(({ overlay }) => overlay.network.name))
 
 function explainUnreadNodes(topology: NetworkTopology, readings: TableReadings): readonly CheckGap[] {
   const unread = topology.nodes.flatMap(node => {

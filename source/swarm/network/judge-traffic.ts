@@ -1,14 +1,8 @@
+import { sortUnique } from '../../basics/text.ts'
 import { type Measurement, PACKET_KINDS } from '../rules/network-probe.ts'
 import { countOverheadBytes, isEncryptionIncompatible, readTransport, type Transport } from '../rules/overlay.ts'
 import { findWorstState, PAIR_STATES, type PairState, type PartResult, pairKey } from './network-check.ts'
-import {
-  type FaultDetail,
-  identifyFault,
-  listSortedNames,
-  locateFaults,
-  type NetworkFault,
-  type NodePair,
-} from './network-fault.ts'
+import { type FaultDetail, identifyFault, locateFaults, type NetworkFault, type NodePair } from './network-fault.ts'
 import { listServicesBetween, type NetworkTopology, type Overlay } from './topology.ts'
 
 /** Networks with the same MTU and encryption share one test. */
@@ -52,8 +46,8 @@ export function mergeFaults(faults: readonly NetworkFault[]): readonly NetworkFa
     const first = merged.get(key) ?? fault
     merged.set(key, {
       ...first,
-      networks: listSortedNames([...first.networks, ...fault.networks]),
-      services: listSortedNames([...first.services, ...fault.services]),
+      networks: sortUnique([...first.networks, ...fault.networks]),
+      services: sortUnique([...first.services, ...fault.services]),
     })
   }
   return [...merged.values()]

@@ -1,4 +1,4 @@
-import { compareNaturally, sortUnique } from '../../basics/text.ts'
+import { compareNaturally } from '../../basics/text.ts'
 import type { PacketKind } from '../rules/network-probe.ts'
 import type { Node } from '../snapshot/node.ts'
 
@@ -66,8 +66,6 @@ export function locateFaults<Pair extends NodePair>(
 
 export const listSortedNodes = (nodes: Iterable<NetworkNode>): readonly NetworkNode[] =>
   [...new Set(nodes)].toSorted((one, other) => compareNaturally(one.name, other.name))
-
-export const listSortedNames = (names: readonly string[]): readonly string[] => sortUnique(names)
 
 const endsOf = ({ from, to }: NodePair): readonly NetworkNode[] => [from, to]
 

@@ -160,7 +160,7 @@ const readWholeTag = (image: string): string => image.slice(repositoryOf(image).
 const readTag = (image: string): string => readWholeTag(image).replace(COMMIT, ':')
 
 /** A hexadecimal word with a letter, or with at least seven digits. `17beta1` has other letters too. */
-const COMMIT = /^:(?:\d*[a-f][\da-f]*|\d{7,})(?![\da-z])/
+const COMMIT = /^:(?:\d*[a-f][\da-f]*|\d{7,})(?![\da-z])/i
 
 /** False if the folder depends on the version, and the tag has none. */
 export const hasKnownFolder = ({ tag }: Store, image: string): boolean => tag?.test(readTag(image)) ?? true

@@ -57,6 +57,7 @@ describe('an update that keeps a volume', () => {
     ['changes only the tag', at(DATA), { Image: 'postgres:15.9-alpine' }, ''],
     ...[
       ['14ab3f2', '27c90de'],
+      ['14AB3F2', '27C90DE'],
       ['14ab', '17c9-dirty'],
       ['1403572', '2790413'],
     ].map(([from, to]) => [

@@ -375,6 +375,12 @@ describe('two databases', () => {
       shared('writes', '/db'),
     ],
     ['a server in the device', share('north', 'addr=nas'), share('south', '', 'nas:/db/'), {}, shared('writes', '/db')],
+    [
+      'a login in the device',
+      ...['north', 'south'].map(name => share(name, '', 'https://bob:pw@dav/db')),
+      {},
+      shared('writes', '/db'),
+    ],
     ['two names for a path', bound('north'), bound('south'), on('node2'), shared('writes', '/srv/pg')],
     ['a volume on the path of the other', path('/srv/pg'), bound('south'), on('node2'), shared('writes', '/srv/pg')],
     ['one name, with options only once', bound('data'), {}, on('node2'), shared('writes')],

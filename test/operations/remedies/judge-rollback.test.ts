@@ -8,6 +8,7 @@ import { findRisks } from '../../../source/operations/risks/find-risks.ts'
 import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
 import { applyCommand, changesSwarm } from '../../helpers/operations/apply-command.ts'
 import { serviceOn } from '../../helpers/operations/carry-out.ts'
+import { planRequests, printPlan } from '../../helpers/operations/command-plans.ts'
 import { readingOf, rehearseOn } from '../../helpers/planning-builders.ts'
 import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import {
@@ -278,6 +279,18 @@ describe('a crashing image that is deployed twice', () => {
       assert.equal(seen.pass(400, 100).status().code, 0)
     })
 
+  for (const [limit, isWarned] of [
+    [50 * MIB, true],
+    [0, false],
+  ])
+    test(`returns to it ${isWarned ? 'with a warning under a new' : 'without a warning if there is no'} memory limit`, t => {
+      const seen = update(watch(t, specOf('app')), 'app', withImage('typo:1')).pass(60, 10)
+      update(seen, 'app', withVariable, ({ Resources }) => Object.assign(Resources, { Limits: { MemoryBytes: limit } }))
+      const [first] = look(seen.pass(60, 10)).doctor.split('\n')
+      assert.match(first, /^Return to shop\/app:1/)
+      assert.equal(first.includes('this image has run only with a higher memory limit'), isWarned)
+    })
+
   test('does not return to a tag that names the crashing build', t => {
     const seen = watch(t, specOf('app'))
     setBehaviour(seen, 'shop/app:1', exits(1_000))
@@ -433,10 +446,11 @@ describe('a version that has worked, and has crashed later', () => {
       if (Status.State === 'running') swarm.simulator.inject({ kind: 'kill-container', taskId: ID, exitCode: 1 })
   }
 
-  /** Version 2 works for ten minutes. Then it crashes after `afterMs`, and so does version 1. */
-  function breakBoth(context, { replicas = 1, afterMs = 1_000 } = {}) {
+  /** Version 2 works for ten minutes. Then it crashes after `afterMs`, and version 1 after `olderMs`. */
+  function breakBoth(context, { replicas = 1, afterMs = 1_000, olderMs = afterMs } = {}) {
     const seen = update(watch(context, specOf('app', { replicas })), 'app', withImage('shop/app:2')).pass(600, 60)
-    for (const image of ['shop/app:2', 'shop/app:1']) setBehaviour(seen, image, exits(afterMs))
+    setBehaviour(seen, 'shop/app:2', exits(afterMs))
+    setBehaviour(seen, 'shop/app:1', exits(olderMs))
     crashAll(seen)
     return seen.pass(30 + (3 * afterMs) / 1_000, 5)
   }
@@ -456,24 +470,34 @@ describe('a version that has worked, and has crashed later', () => {
     assert.match(first, AGAIN)
     assert.match(first, MAY_FAIL)
     assert.match(others.join('\n'), /^Or resume .*No rollback afterwards: app can't return to shop\/app:2/m)
+    const { Version, Spec } = seen.swarm.call('GET', '/services/app').value
+    const path = `/services/app/update?version=${Version.Index}&rollback=previous`
+    assert.doesNotMatch(printPlan(planRequests(seen.swarm, ({ call }) => call('POST', path, Spec))), /can't return/)
     applyCommand(seen.swarm, ROLLBACK)
     assert.equal(seen.pass(400, 100).status().code, 0)
   })
 
-  for (const options of [{}, { replicas: 3 }, { afterMs: 25_000 }, { afterMs: 70_000 }])
+  test('keeps the warning of the resume if Swarm has deleted the tasks that have worked', t => {
+    const seen = breakBoth(t, { replicas: 3 })
+    applyCommand(seen.swarm, ROLLBACK)
+    const later = new Onlookers(t, seen.pass(20, 5).swarm).pass(1)
+    assert.match(look(later).doctor, /resume .*No rollback afterwards/i)
+  })
+
+  for (const options of [{}, { replicas: 3 }, { afterMs: 25_000 }, { afterMs: 70_000 }, { olderMs: 70_000 }])
     test(`is tried once if the outside cause lasts: ${JSON.stringify(options)}`, t => {
       const seen = breakBoth(t, options)
       const steps = [1, 2, 3].map(() => {
         const found = look(seen)
         if (found.commands[0] !== undefined) applyCommand(seen.swarm, found.commands[0])
-        seen.pass(30 + (3 * (options.afterMs ?? 1_000)) / 1_000, 5)
+        seen.pass(30 + (3 * (options.olderMs ?? options.afterMs ?? 1_000)) / 1_000, 5)
         return found
       })
       assert.match(steps[0].doctor, /^If the last update is the cause, roll it back/)
       assert.match(steps[1].doctor, AGAIN)
       for (const found of [steps[2], look(seen)]) {
         assertNoRollback(found)
-        assert.doesNotMatch(found.doctor, /Return to|No rollback afterwards/)
+        assert.doesNotMatch(found.doctor, /Return to/)
       }
     })
 

@@ -84,7 +84,7 @@ test('more managers are suggested unless a member is unreachable', () => {
 })
 
 test('a node that is down may be running behind a firewall', () => {
-  const [start, check] = listRemedies('node-down', { nodes: [...managers(1), apiNode({ name: 'w1', state: 'down' })] })
+  const [start, check] = listRemedies('node-down', { nodes: [...managers(3), apiNode({ name: 'w1', state: 'down' })] })
   assert.match(start, /^Start w1's machine/)
   assert.match(check, /^If the machine is on, read the log of its engine, and check port 2377/)
 })

@@ -57,6 +57,8 @@ describe('a port with an address', () => {
   ])
     test(ports.join(' and '), () => assert.deepEqual(listWarnings(planPorts(...ports)), [`! ${expected}`]))
 
+  test('that means every address gets no advice', () => assert.deepEqual(planPorts(':::5432:5432/tcp').advice, []))
+
   test('that no sent service has stays in the output', () => {
     const plan = planPorts('127.0.0.1:5432:80/tcp')
     assert.deepEqual(plan.advice, [])

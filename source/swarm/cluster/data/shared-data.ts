@@ -6,7 +6,7 @@ import type { Mount } from '../../snapshot/mount.ts'
 import type { Service } from '../../snapshot/service.ts'
 import { findServedFolder } from './store-data.ts'
 import { fillMountSource, isPersistent } from './task-volumes.ts'
-import { locateSource } from './volume-options.ts'
+import { locateSource, removeServer } from './volume-options.ts'
 
 export type SharedData = {
   /** Identifies the folder. */
@@ -41,13 +41,11 @@ export function findSharedData(
       const meeting = [...new Set(meetings.flat().map(({ service }) => service))]
       const isCertain = meetings.some(onNode => onNode.every(({ isOnlyNode }) => isOnlyNode))
       const hasOneName = alike.every(({ mount }) => mount.source === first.mount.source)
-      const mount = hasOneName ? first.mount : { ...first.mount, source: locate(first).replace(SERVER, '') }
+      const mount = hasOneName ? first.mount : { ...first.mount, source: removeServer(locate(first)) }
       return meetings.length === 0 ? [] : { place, mount, services: meeting, isCertain }
     },
   )
 }
-
-const SERVER = /^[^/]*:/
 
 type Writer = Pick<SharedData, 'mount'> & {
   readonly service: Service

@@ -34,8 +34,11 @@ export function locateSource(source: string, versions: readonly Service[]): stri
   return o.includes('addr=') || device.startsWith(':') ? source : path
 }
 
-/** Volumes of btrfs or of an overlay have their own folders on one device. */
-const FOLDER_IN_OPTIONS = /(?:^|,)(?:subvol|subvolid|upperdir)=([^,]+)/
+/** With btrfs, an overlay or CephFS, an option selects the files on a device. */
+const FOLDER_IN_OPTIONS = /(?:^|,)(?:subvol|subvolid|upperdir|mds_namespace)=([^,]+)/
+
+/** The result of `locateSource` as a path. */
+export const removeServer = (location: string): string => location.replace(SERVER_IN_DEVICE, '')
 
 const FOLDER_OF_VOLUME = /^\/.*\/volumes\/([^/]+)\/_data\b/
 
@@ -58,8 +61,8 @@ export function findOldVolume(error: string, service: Service): OldVolume | null
 
 const FAILED_MOUNT = /local volume: mount (.+?):\/[^:]*\/volumes\/([^/]+)\/_data/
 
-/** The server in `//server/path` and `server:/path`. */
-const SERVER_IN_DEVICE = /^(?:\/\/([^/]+)|([^/]*):(?=\/))/
+/** The server in `//server/path` and `server:/path`. A URL may have a login before it. */
+const SERVER_IN_DEVICE = /^(?:(?:https?:)?\/\/(?:[^/]*@)?([^/]+)|([^/]*):(?=\/))/
 
 function findServer(options: string, device: string): string {
   const [, smb, nfs] = SERVER_IN_DEVICE.exec(device) ?? []

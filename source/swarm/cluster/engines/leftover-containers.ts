@@ -10,7 +10,7 @@ import { isTerminal } from '../../rules/task-states.ts'
 import { formatTaskName } from '../../snapshot/task.ts'
 import type { Cluster, ClusterNode } from '../cluster.ts'
 
-/** A request for the health of a node takes these along. A task that ends later may still have been running in its answer. */
+/** The tasks that have ended before a node is asked for its containers. One that ends later may rightly run in the answer. */
 export const listEndedTaskIds = (nodeId: string, { tasksByNode }: Cluster): readonly string[] =>
   (tasksByNode.get(nodeId) ?? []).flatMap(({ id, state }) => (isTerminal(state) ? id : []))
 

@@ -68,18 +68,21 @@ export function hasPreviousVersionCrashed(entry: ClusterService, cluster: Cluste
 
 const byCreation = (one: Task, other: Task): number => one.createdAt - other.createdAt
 
+/** Whether the last change is a rollback from another version, and its tasks fail. */
+function isRollbackFailing(entry: ClusterService, { snapshot: { takenAt: now } }: Cluster): boolean {
+  const hasCrashes = judgeUpdate(entry, now) === 'failing' && judgePauseOutlook(entry, now) !== 'promising'
+  return wasRolledBack(entry.service) && isDeploy(entry.service) && (hasCrashes || hasTaskStuckOnError(entry))
+}
+
 /**
  * Whether a rollback fails, and a second one may help. It returns to the newer version, which may have changed the data so
  * that the older one can't run.
  */
 export function mayUndoRollback(entry: ClusterService, cluster: Cluster): boolean {
-  const now = cluster.snapshot.takenAt
-  const hasCrashes = judgeUpdate(entry, now) === 'failing' && judgePauseOutlook(entry, now) !== 'promising'
-  if (!isDeploy(entry.service) || !(hasCrashes || hasTaskStuckOnError(entry))) return false
+  if (!isRollbackFailing(entry, cluster)) return false
   const previous = judgePreviousVersion(entry, cluster)
-  return previous === 'crashed-later'
-    ? !hasFailedRetry(entry, cluster)
-    : previous === 'worked' || previous === 'unknown'
+  if (previous === 'crashed-later') return !hasFailedRetry(entry, cluster)
+  return previous === 'worked' || previous === 'unknown'
 }
 
 /** Whether the service has returned to its previous version once before, and the tasks of that try have only crashed. */
@@ -89,8 +92,9 @@ function hasFailedRetry(entry: ClusterService, cluster: Cluster): boolean {
   const all = listKnownTasks(entry, cluster).toSorted(byCreation)
   const untilLastTry = all.slice(0, all.findLastIndex(isPrevious) + 1)
   const lastTry = untilLastTry.slice(untilLastTry.findLastIndex(task => !isPrevious(task)) + 1)
-  const crashes = selectOwnCrashes(lastTry, entry)
-  return judgeRuns(lastTry, crashes, listPresentCrashes(entry), cluster.snapshot.takenAt) === 'failed'
+  const isRetry = lastTry.length < previousIds.size
+  const workedAt = findLastWork(lastTry, [], cluster.snapshot.takenAt, UPDATE_PROOF.version.newTaskRun)
+  return isRetry && workedAt === 0 && selectOwnCrashes(lastTry, entry).length > 0
 }
 
 /** An update stops the last task of a crash loop. A single crash beside a task that Swarm has stopped shows no loop. */
@@ -183,6 +187,13 @@ export function findWorkingImage(entry: ClusterService, cluster: Cluster): Worki
   return hasCrashedLater && image === readPreviousVersion(service).image ? null : { image, hasCrashedLater }
 }
 
+/** Whether the service fails, and this image has run only with more memory than the present tasks may use. */
+export function hasRunOnlyWithMoreMemory(image: string, entry: ClusterService, cluster: Cluster): boolean {
+  const [crash] = listPresentCrashes(entry)
+  const runs = listKnownTasks(entry, cluster).filter(task => task.image === image && mayHaveRun(task))
+  return crash !== undefined && runs.length > 0 && runs.every(task => hasLowerLimit(crash, task))
+}
+
 /** With other mounts, the old program may not find its data. A lower memory limit may kill it too. */
 const mayFailBySettings = (crash: Task, worked: Task): boolean =>
   crash.template.mounts !== worked.template.mounts || (wasKilled(crash) && hasLowerLimit(crash, worked))
@@ -195,8 +206,8 @@ export function findRollbackTarget(entry: ClusterService, cluster: Cluster): Ser
   const now = cluster.snapshot.takenAt
   const { service, kind, running, desired } = entry
   if (kind === 'job' || !hasOtherVersion(service)) return null
-  if (wasRolledBack(service)) return mayUndoRollback(entry, cluster) ? readPreviousVersion(service) : null
   if (judgePreviousVersion(entry, cluster) === 'fails-alike') return null
+  if (wasRolledBack(service)) return isRollbackFailing(entry, cluster) ? readPreviousVersion(service) : null
   const isUnfinished = hasUnfinishedUpdate(service) && judgeUpdate(entry, now) !== 'done'
   const isDown = kind === 'server' && running === 0 && desired > 0
   const hasNeverRun = isDown && judgeUpdate(entry, now, UPDATE_PROOF.downService) !== 'done'
