@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
 import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
 import { diagnoseWithMaintenance } from '../../../source/operations/remedies/judge-cluster.ts'
+import { CHECK_RUNNING_MACHINE } from '../../../source/operations/remedies/remedies-for-nodes.ts'
 import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/builders/api.ts'
 import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
@@ -56,13 +57,13 @@ test('a node that is down for maintenance is neither removed nor demoted', () =>
   const helpsFor = (name: string) => [
     'Continue its maintenance',
     `Start ${name}'s machine if ops@bastion has finished`,
-    `If ${name}'s machine is on, read the log of its engine there`,
+    CHECK_RUNNING_MACHINE.instruction,
   ]
   assert.deepEqual(
     own.map(({ text, helps: texts }) => [text, texts]),
     [
       ['m3 is down and still counts as a manager, in maintenance by ops@bastion', helpsFor('m3')],
-      ['w2 is down', ["Start w2's machine", 'Remove w2 if it never comes back']],
+      ['w2 is down', ["Start w2's machine", CHECK_RUNNING_MACHINE.instruction, 'Remove w2 if it never comes back']],
       ['w1 is down, in maintenance by ops@bastion', helpsFor('w1')],
     ],
   )

@@ -517,3 +517,30 @@ describe('a version that has worked, and has crashed later', () => {
       assert.equal(MAY_FAIL.test(listRollbackRisks(seen)), isWarned)
     })
 })
+
+describe('an update after a rollback', () => {
+  const force = template => Object.assign(template, { ForceUpdate: 1 })
+
+  for (const [what, change, behaviour, isWarned] of [
+    ['that fails', withImage('shop/app:2'), exits(1_000), true],
+    ['that works', withImage('shop/app:2'), {}, false],
+    [
+      'whose tasks have outlived a crash',
+      withImage('shop/app:2'),
+      exits(1_000, { exitPattern: [true, ...Array(50).fill(false)] }),
+      false,
+    ],
+    ['of a force update', force, exits(1_000), false],
+  ])
+    test(`${what} ${isWarned ? 'loses a' : 'has no'} way back`, t => {
+      const seen = update(watch(t, specOf('app')), 'app', change).pass(600, 60)
+      setBehaviour(seen, 'shop/app:1', behaviour)
+      applyCommand(seen.swarm, ROLLBACK)
+      const { cluster } = seen.pass(60, 5).app.state.swarm.reading
+      const risks = findRisks([{ kind: 'force-update', ...serviceOn(seen.swarm, 'app') }], cluster)
+      assert.equal(
+        risks.some(({ kind }) => kind === 'loses-rollback'),
+        isWarned,
+      )
+    })
+})

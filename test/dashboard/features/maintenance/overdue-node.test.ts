@@ -34,7 +34,7 @@ for (const [title, status, minutes, hold] of [
     assert.doesNotMatch(screenOf(session), ADVICE)
     assert.match(screenOf(skipMinutes(session, 1)), hold)
     assert.match(screenOf(session), ADVICE)
-    assert.match(screenOf(session.press('w')), /If node4's machine is on.*journalctl -u docker/s)
+    assert.match(screenOf(session.press('w')), /If the machine is on.*journalctl -u docker/s)
   })
 
 test("the user's own hold during a reboot is not overdue", () => {
