@@ -254,8 +254,7 @@ for (const size of [SMALL, { columns: 120, rows: 36 }, { columns: 200, rows: 50 
 
 test('services with the same harm share a line in the plan of a maintenance', async t => {
   const program = await openPlace(t, ':maintenance prod-db-fsn1-01 --reboot', 'real-stacks', { columns: 200, rows: 50 })
-  assert.match(
-    readRows(program.screen(), 'Plan')[0],
-    /^✗ 9 services will be down for up to \d+ s, plus the work on prod-db-fsn1-01: \w+_/,
-  )
+  const plan = readRows(program.screen(), 'Plan').join('\n')
+  assert.match(plan, /^✗ prod-db-fsn1-01: 9 services stay down: \w+_/)
+  assert.match(plan, /^✗ 9 services will be down for up to \d+ s, plus the work on prod-db-fsn1-01: \w+_/m)
 })

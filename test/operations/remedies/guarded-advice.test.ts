@@ -239,9 +239,10 @@ test('a manager that is down has not joined again because a newer node has its h
     apiManager('ubuntu', { id: 'old', state: 'down', reachability: 'unreachable', address: '10.0.0.3' }),
     apiNode({ name: 'ubuntu', id: 'new', address: '10.0.0.4', createdAgoMs: HOUR_MS }),
   ]
-  const [first, second] = adviceFor('manager-down', { nodes }).helps
+  const [first, second, third] = adviceFor('manager-down', { nodes }).helps
   assert.match(first, /^Start /)
-  assert.match(second, /^Demote .* if it doesn't come back soon/)
+  assert.match(second, /^If the machine is on/)
+  assert.match(third, /^Demote .* if it doesn't come back soon/)
 })
 
 test('a pending task that Swarm has dropped starts after the advised force update', () => {
