@@ -145,7 +145,7 @@ function readMount(mount: unknown): readonly [target: string, source: string] {
   return [asText(mount.target), mount.type === 'bind' && /^\w(?!:)/.test(source) ? `./${source}` : source]
 }
 
-/** `$$`, `$NAME`, or a name in braces. Its modifier is a default, as in `:-info`, or a demand, as in `:?`. */
+/** `$$`, `$NAME`, or a name in braces. Its modifier is a default, as in `:-info`, or makes it required, as in `:?`. */
 const VARIABLE = /\$(?:\$|\{(\w+)([^}]*)\}|([a-z_]\w*))/gi
 const DEFAULT_VALUE = /^:?-(.*)/s
 

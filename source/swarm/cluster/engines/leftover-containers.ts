@@ -10,7 +10,7 @@ import { isTerminal } from '../../rules/task-states.ts'
 import { formatTaskName } from '../../snapshot/task.ts'
 import type { Cluster, ClusterNode } from '../cluster.ts'
 
-/** The tasks that have ended before a node is asked for its containers. One that ends later may rightly run in the answer. */
+/** The ended tasks of a node. Read them before its containers: a task that ends in between is no leftover. */
 export const listEndedTaskIds = (nodeId: string, { tasksByNode }: Cluster): readonly string[] =>
   (tasksByNode.get(nodeId) ?? []).flatMap(({ id, state }) => (isTerminal(state) ? id : []))
 
