@@ -1,5 +1,5 @@
 import { LoginGuard } from '../engine/ssh/login-guard.ts'
-import { isRefusedLogin } from '../swarm/connection/engine-problem.ts'
+import { isRefusedLogin } from '../swarm/connection/ssh-refusal.ts'
 import { hasNodeRefusedLogin, type NodeProblem, type NodeResult } from '../swarm/nodes/node-problem.ts'
 import type { NodeTarget } from '../swarm/nodes/node-target.ts'
 

@@ -4,10 +4,10 @@ import type { ConnectionStatus } from '../../recording/entry.ts'
 import {
   type EngineProblem,
   explainEngineProblem,
-  isCountedLogin,
   needsTerminalLogin,
   RESCUE_MANAGER,
 } from '../../swarm/connection/engine-problem.ts'
+import { findSshRefusals, isCountedLogin } from '../../swarm/connection/ssh-refusal.ts'
 import { measureDisplayMs } from './clock.ts'
 import { findDroppedManager } from './dropped-managers.ts'
 import { isDiscoveredHost, listManagers, listUsableHosts, nameHost } from './hosts.ts'
@@ -110,15 +110,14 @@ export function explainOtherManagers(state: State): string | null {
 /** The usual reasons are short, so that managers share them and the advice stays in sight. */
 function formatShortReason(problem: EngineProblem): string {
   if (problem.kind === 'unreachable') return 'no answer'
-  const known = problem.kind === 'ssh' ? SHORT_SSH_REASONS.find(([error]) => error.test(problem.stderr)) : undefined
-  return known?.[1] ?? explainEngineProblem(problem)
+  if (problem.kind !== 'ssh') return explainEngineProblem(problem)
+  const refusals = findSshRefusals(problem.stderr)
+  if (refusals.has('changed-host-key')) return 'the ssh host key has changed'
+  if (refusals.has('unknown-host-key')) return 'unknown ssh host key'
+  if (refusals.has('refused-login')) return 'ssh needs a key without a prompt'
+  return NO_ANSWER.test(problem.stderr) ? 'no answer' : explainEngineProblem(problem)
 }
 
-const SHORT_SSH_REASONS: readonly (readonly [error: RegExp, reason: string])[] = [
-  [/host identification has changed/i, 'the ssh host key has changed'],
-  [/no .* host key is known/i, 'unknown ssh host key'],
-  [/permission denied \(/i, 'ssh needs a key without a prompt'],
-  [/no route to host|network is unreachable|timed out/i, 'no answer'],
-]
+const NO_ANSWER = /no route to host|network is unreachable|timed out/i
 
 export const RESTART_REQUEST = 'swarmtop was replaced: restart it to use the new version'

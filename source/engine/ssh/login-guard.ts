@@ -1,6 +1,6 @@
 import { type Duplex, PassThrough } from 'node:stream'
 import { type Clock, elapsedNow, SYSTEM_CLOCK } from '../../basics/clock.ts'
-import { isCountedLogin } from '../../swarm/connection/engine-problem.ts'
+import { isCountedLogin } from '../../swarm/connection/ssh-refusal.ts'
 import { SshError } from './ssh-connection.ts'
 
 type GuardOptions = {

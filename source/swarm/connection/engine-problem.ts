@@ -1,7 +1,6 @@
 import { formatMemory } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatDockerDuration, formatShortDuration } from '../../basics/durations.ts'
-import { EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { MIN_USEFUL_HISTORY_LIMIT } from '../rules/history-limit.ts'
@@ -195,17 +194,6 @@ export function explainEngineProblem(problem: EngineProblem): string {
  * deletes them. Source: moby/moby daemon/cluster/swarm.go (Init, Join)
  */
 export const RESCUE_MANAGER = 'copy /var/lib/docker/swarm and restart its engine'
-
-/** Whether an ssh server has refused the user or the key. ssh exits with 255 for its own errors. */
-export const isRefusedLogin = ({ stderr, exitCode }: Pick<ProblemOf<'ssh'>, 'stderr' | 'exitCode'>): boolean =>
-  exitCode === EXIT_SSH_FAILED &&
-  /permission denied \(|too many authentication failures|authentication failed|no supported authentication/i.test(
-    stderr,
-  )
-
-/** Whether a server counts this login against the client's address. ssh ends a login with a wrong host key halfway. */
-export const isCountedLogin = (failure: Pick<ProblemOf<'ssh'>, 'stderr' | 'exitCode'>): boolean =>
-  isRefusedLogin(failure) || /host key verification failed/i.test(failure.stderr)
 
 export const needsTerminalLogin = (problem: EngineProblem): boolean =>
   problem.kind === 'ssh' && problem.needs === 'terminal'

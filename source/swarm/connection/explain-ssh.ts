@@ -1,4 +1,5 @@
 import { EXIT_SIGINT, EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
+import { findSshRefusals, type SshRefusal } from './ssh-refusal.ts'
 
 export type SshFailure = {
   readonly target: string
@@ -28,16 +29,18 @@ export function explainSsh({ target, stderr, exitCode, isLost, needs }: SshFailu
     return needs === 'terminal' ? `${lost}; log in again` : lost
   }
   if (exitCode === EXIT_SIGINT) return `The login at ${target} was cancelled`
-  if (/remote host identification has changed/i.test(stderr))
+  const refusals = findSshRefusals(stderr)
+  if (refusals.has('changed-host-key'))
     return `The ssh host key of ${target} has changed: the machine was reinstalled, or someone intercepts the connection; find out which before you connect`
-  if (/revoked host key detected/i.test(stderr))
+  if (refusals.has('revoked-host-key'))
     return `The ssh host key of ${target} is revoked, so another machine may pretend to be this one; ask who revoked it before you connect`
   if (needs === 'restart')
     return `The connection to ${target} was lost, and swarmtop can't log in again without a prompt; load your key with ssh-add, or restart swarmtop`
-  const isLoginRefused = lines.some(line => /permission denied \(/i.test(line))
-  const relevantLines = lines.filter(line => isLoginRefused || !KEY_ERROR.test(line))
-  for (const { line: pattern, advice } of SSH_CAUSES) {
-    const reason = relevantLines.find(line => pattern.test(line))
+  const relevantLines = lines.filter(line => refusals.has('refused-login') || !KEY_ERROR.test(line))
+  for (const { line: wanted, advice } of SSH_CAUSES) {
+    const reason = relevantLines.find(line =>
+      wanted instanceof RegExp ? wanted.test(line) : findSshRefusals(line).has(wanted),
+    )
     if (reason !== undefined)
       return `ssh to ${target} failed: ${reason}; ${typeof advice === 'string' ? advice : advice(needs, reason)}`
   }
@@ -70,7 +73,7 @@ const listMessageLines = (stderr: string): readonly string[] =>
 
 /** `line` matches the line of ssh's output that contains the reason. Banners, warnings and later errors surround it. */
 type SshCause = {
-  readonly line: RegExp
+  readonly line: RegExp | SshRefusal
   readonly advice: string | ((needs: SshFailure['needs'], line: string) => string)
 }
 
@@ -84,7 +87,7 @@ const SSH_CAUSES: readonly SshCause[] = [
     advice: 'install Docker there, or add its folder to the PATH of non-interactive shells',
   },
   {
-    line: /dial unix .*permission denied|permission denied.* docker (?:daemon|api)/i,
+    line: 'refused-socket',
     advice:
       'add this user to the group "docker" there (its members control the whole machine), or log in as another user',
   },
@@ -93,19 +96,16 @@ const SSH_CAUSES: readonly SshCause[] = [
     advice: 'start Docker there',
   },
   {
-    line: /too many authentication failures/i,
+    line: 'too-many-keys',
     advice: 'the agent offers too many keys; set IdentityFile and IdentitiesOnly yes for this host in ~/.ssh/config',
   },
   {
     line: /no such identity|identity file .* not accessible|load key .*:|permissions .* are too open/i,
     advice: 'correct this key, or load another one with ssh-add',
   },
-  { line: /permission denied \(/i, advice: adviseAfterRefusal },
-  {
-    line: /no .* host key is known|host key verification failed/i,
-    advice: needs =>
-      `${needs === 'terminal' ? 'log in again' : 'connect once with ssh in a shell'}, compare the host key and accept it`,
-  },
+  { line: 'refused-login', advice: adviseAfterRefusal },
+  { line: 'unknown-host-key', advice: adviseOnHostKey },
+  { line: 'unverified-host-key', advice: adviseOnHostKey },
   { line: /could not resolve hostname/i, advice: 'correct the name, or HostName and ProxyJump in ~/.ssh/config' },
   {
     line: /open failed: administratively prohibited/i,
@@ -122,6 +122,10 @@ const SSH_CAUSES: readonly SshCause[] = [
   },
   { line: /session open refused/i, advice: 'the login has too many sessions; raise MaxSessions in sshd_config there' },
 ]
+
+function adviseOnHostKey(needs: SshFailure['needs']): string {
+  return `${needs === 'terminal' ? 'log in again' : 'connect once with ssh in a shell'}, compare the host key and accept it`
+}
 
 /** `line` lists the methods that the server offers: `Permission denied (publickey,password)`. */
 function adviseAfterRefusal(needs: SshFailure['needs'], line: string): string {

@@ -1,11 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import {
-  type EngineProblem,
-  explainEngineProblem,
-  isCountedLogin,
-  isRefusedLogin,
-} from '../connection/engine-problem.ts'
+import { type EngineProblem, explainEngineProblem } from '../connection/engine-problem.ts'
+import { findSshRefusals, isCountedLogin, isRefusedLogin } from '../connection/ssh-refusal.ts'
 
 /** A node chooses its own hostname. ssh reads `-o…` as an option, and resolvers read `0xa9fea9fe` as an address. */
 export const isPlainHostname = (hostname: string): boolean =>
@@ -148,22 +144,23 @@ function explainSshFailure(
 ): NodeAdvice | null {
   const advise = (text: string, ...words: readonly string[]) => ({ text, command: formatShellCommand(words) })
   const asRoot = ['ssh', '-t', ...login, 'sudo']
-  if (/remote host identification has changed/i.test(stderr)) {
+  const refusals = findSshRefusals(stderr)
+  if (refusals.has('changed-host-key')) {
     const host = /host key for (\S+) has changed/i.exec(stderr)?.[1] ?? target.replace(/^.*@/, '')
     const file = /^Offending \S+ key in (.+):\d+/m.exec(stderr)?.[1]
     const text = `The host key of ${name} has changed; if you are sure that this is no attack:`
     return advise(text, 'ssh-keygen', ...(file === undefined ? [] : ['-f', file]), '-R', host)
   }
-  if (/revoked host key/i.test(stderr)) return null
-  if (/host key verification failed/i.test(stderr))
+  if (refusals.has('revoked-host-key')) return null
+  if (refusals.has('unverified-host-key'))
     return advise(`The host key of ${name} is not known: connect once, and compare it`, 'ssh', ...login)
-  if (/permission denied \(/i.test(stderr)) {
+  if (refusals.has('refused-login')) {
     const options = login.map((word, index) =>
       word === '-J' ? '-o' : login[index - 1] === '-J' ? `ProxyJump=${word}` : word,
     )
     return advise(`${name} refuses your ssh key: load it with ssh-add, or copy it there`, 'ssh-copy-id', ...options)
   }
-  if (/permission denied.* docker (?:daemon|api)|dial unix .*permission denied/i.test(stderr)) {
+  if (refusals.has('refused-socket')) {
     const text = `Your user can't use Docker on ${name}; the group docker controls the machine:`
     return advise(text, ...asRoot, 'usermod', '-aG', 'docker', '$USER')
   }
