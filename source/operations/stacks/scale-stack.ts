@@ -18,29 +18,49 @@ import { explainDataOfScaled } from '../scale.ts'
  */
 export type StackScale = { readonly stack: string; readonly name: string; readonly scaled: readonly ScaledService[] }
 
-export const SCALES_STACK = {
-  fields: { stack: 'stack', name: 'stack', scaled: 'scaled-services' },
-  data: ({ scaled }: StackScale, _: null, { cluster }: { readonly cluster: Cluster }): DataEffect => {
-    const effects = scaled.flatMap(({ serviceId, replicas }) => {
-      const entry = cluster.serviceById.get(serviceId)
-      return entry === undefined ? [] : explainDataOfScaled(replicas, entry, cluster)
-    })
-    return {
-      updatedServices: effects.flatMap(({ updatedServices = [] }) => updatedServices),
-      otherRisks: effects.flatMap(({ otherRisks = [] }) => otherRisks),
-    }
-  },
-  command: ({ scaled }: StackScale, cluster: Cluster): readonly string[] =>
-    scaled.map(one => {
-      const scale = changesReplicas(one, cluster) ? ['--replicas', String(one.replicas)] : []
-      return formatServiceCommand(
-        ['update', '--detach', ...scale, ...formatLabelOptions(one.labels)],
-        one.serviceId,
-        cluster,
-      )
-    }),
-  replaces: 'service',
-} as const
+/** The parts in which a stop and a start differ. */
+type StackScaleSteps<Operation> = {
+  readonly verb: 'Start' | 'Stop'
+  /** The reason why the operation has no service to change. */
+  readonly explainNothingToDo: (operation: Operation, cluster: Cluster) => string
+  readonly explain: (operation: Operation, cluster: Cluster) => readonly Consequence[]
+  /** Gets the spec that the engine has at the moment of the update. */
+  readonly changeSpec: (service: ScaledService, spec: ApiServiceSpec) => SpecChange
+  readonly follow: (operation: Operation, watch: WatchedOperation) => Progress
+}
+
+export const defineStackScale = <Operation extends StackScale>(steps: StackScaleSteps<Operation>) =>
+  ({
+    fields: { stack: 'stack', name: 'stack', scaled: 'scaled-services' },
+    title: ({ name }: Operation): string => `${steps.verb} the stack ${name}?`,
+    guard: (operation: Operation, _: null, cluster: Cluster): string | null =>
+      operation.scaled.length > 0 ? null : steps.explainNothingToDo(operation, cluster),
+    consequences: (operation: Operation, _: null, cluster: Cluster) => steps.explain(operation, cluster),
+    data: explainData,
+    mayStopTasks: (): boolean => steps.verb === 'Stop',
+    command: formatCommands,
+    calls: (operation: Operation): Calls => updateScaledServices(operation, steps.changeSpec),
+    replaces: 'service',
+    follow: steps.follow,
+  }) as const
+
+function explainData({ scaled }: StackScale, _: null, { cluster }: { readonly cluster: Cluster }): DataEffect {
+  const effects = scaled.flatMap(({ serviceId, replicas }) => {
+    const entry = cluster.serviceById.get(serviceId)
+    return entry === undefined ? [] : explainDataOfScaled(replicas, entry, cluster)
+  })
+  return {
+    updatedServices: effects.flatMap(({ updatedServices = [] }) => updatedServices),
+    otherRisks: effects.flatMap(({ otherRisks = [] }) => otherRisks),
+  }
+}
+
+const formatCommands = ({ scaled }: StackScale, cluster: Cluster): readonly string[] =>
+  scaled.map(one => {
+    const scale = changesReplicas(one, cluster) ? ['--replicas', String(one.replicas)] : []
+    const words = ['update', '--detach', ...scale, ...formatLabelOptions(one.labels)]
+    return formatServiceCommand(words, one.serviceId, cluster)
+  })
 
 /** A start changes only the labels of a service that already runs. */
 export const changesReplicas = ({ serviceId, replicas }: ScaledService, cluster: Cluster): boolean =>
@@ -62,11 +82,8 @@ export function explainLeftAlone(
   return names.length === 0 ? [] : [toStepLine(max => `Left alone: ${formatList(names, max)}`)]
 }
 
-/** Updates each service, and continues after a refusal. `change` gets the spec that the engine has at that moment. */
-export function* updateScaledServices(
-  { scaled }: StackScale,
-  change: (service: ScaledService, spec: ApiServiceSpec) => SpecChange,
-): Calls {
+/** Updates each service, and continues after a refusal. */
+function* updateScaledServices({ scaled }: StackScale, change: StackScaleSteps<StackScale>['changeSpec']): Calls {
   const outcomes = []
   for (const service of scaled)
     outcomes.push({ name: service.name, ...(yield* updateService(service, spec => change(service, spec))) })

@@ -25,13 +25,12 @@ import { failed, type Progress, type WatchedOperation } from '../progress/progre
 import type { LabelChange, ScaledService } from '../progress/recorded-values.ts'
 import {
   changesReplicas,
+  defineStackScale,
   explainLeftAlone,
   followUnscaled,
   listScaledEntries,
-  SCALES_STACK,
   type StackScale,
   scaleWithLabels,
-  updateScaledServices,
 } from './scale-stack.ts'
 
 /** Restores the replicas of the stopped services that are still at 0, and removes the labels of the stop also from those that run. */
@@ -48,18 +47,17 @@ export function createStackStart(stack: string, cluster: Cluster): StartStack {
   return { kind: 'start-stack', stack, name: stack, scaled }
 }
 
-export const startStack: OperationDefinition<StartStack> = {
-  ...SCALES_STACK,
-  title: ({ name }) => `Start the stack ${name}?`,
-  guard: (operation, _, cluster) => (operation.scaled.length > 0 ? null : explainNothingToStart(operation, cluster)),
-  consequences: (operation, _, cluster) => explainStart(operation, cluster),
-  mayStopTasks: () => false,
-  calls: operation => updateScaledServices(operation, startService),
+export const startStack: OperationDefinition<StartStack> = defineStackScale({
+  verb: 'Start',
+  explainNothingToDo: explainNothingToStart,
+  explain: explainStart,
+  changeSpec: startService,
   follow: followStart,
-}
+})
 
-const startService = ({ replicas, labels }: ScaledService, spec: ApiServiceSpec): SpecChange =>
-  spec.Mode?.Replicated?.Replicas === 0 ? scaleWithLabels(spec, replicas, labels) : removeLabels(spec, labels)
+function startService({ replicas, labels }: ScaledService, spec: ApiServiceSpec): SpecChange {
+  return spec.Mode?.Replicated?.Replicas === 0 ? scaleWithLabels(spec, replicas, labels) : removeLabels(spec, labels)
+}
 
 /** An update without a change would overwrite the previous spec. */
 const removeLabels = (spec: ApiServiceSpec, labels: LabelChange): SpecChange =>

@@ -22,13 +22,12 @@ import type { ScaledService } from '../progress/recorded-values.ts'
 import { followRemovedTasks } from '../remove-service.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 import {
+  defineStackScale,
   explainLeftAlone,
   followUnscaled,
   listScaledEntries,
-  SCALES_STACK,
   type StackScale,
   scaleWithLabels,
-  updateScaledServices,
 } from './scale-stack.ts'
 
 /** Scales the replicated services of a stack to 0. The same update stores their replicas in a label. */
@@ -45,15 +44,13 @@ export function createStackStop(stack: string, cluster: Cluster): StopStack {
   return { kind: 'stop-stack', stack, name: stack, scaled }
 }
 
-export const stopStack: OperationDefinition<StopStack> = {
-  ...SCALES_STACK,
-  title: ({ name }) => `Stop the stack ${name}?`,
-  guard: (operation, _, cluster) => (operation.scaled.length > 0 ? null : explainNothingToStop(operation, cluster)),
-  consequences: (operation, _, cluster) => explainStop(operation, cluster),
-  mayStopTasks: () => true,
-  calls: operation => updateScaledServices(operation, stopService),
+export const stopStack: OperationDefinition<StopStack> = defineStackScale({
+  verb: 'Stop',
+  explainNothingToDo: explainNothingToStop,
+  explain: explainStop,
+  changeSpec: stopService,
   follow: followStop,
-}
+})
 
 /** A one-shot service that has completed would run again at the start. A scheduler scales a cron service itself. */
 function findReasonToLeave({ service, kind, idle, desired }: ClusterService): string {
