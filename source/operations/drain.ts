@@ -3,7 +3,7 @@ import { formatList, formatNames, formatRepeatedNames } from '../basics/name-lis
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode, QuorumMember } from '../swarm/cluster/cluster.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
-import { type Consequence, guess, info, remark } from './consequences/consequence.ts'
+import { type Consequence, guess, info, toDetailLine } from './consequences/consequence.ts'
 import { explainEviction } from './consequences/eviction.ts'
 import { explainRepeatedJobs } from './consequences/new-leader.ts'
 import { checkOtherNodes, findOpenNodes } from './consequences/open-nodes.ts'
@@ -63,7 +63,7 @@ export function explainDrains(nodes: readonly ClusterNode[], cluster: Cluster): 
     ...nodes
       .flatMap(({ node }) => explainRepeatedJobs(node.id, cluster))
       .map(risk => ({ ...risk, weight: 'info' as const, assumesShutdown: true })),
-    remark(max => `Containers started outside the swarm keep running on ${formatList(names, max)}`),
+    toDetailLine(max => `Containers started outside the swarm keep running on ${formatList(names, max)}`),
   ]
 }
 
@@ -164,7 +164,7 @@ function explainMembers(members: readonly QuorumMember[], cluster: Cluster): rea
       members.map(({ nodeId: id, name }) => ({ id, name })),
       stays,
     ),
-    after.canLose === 0 ? sideNote('quorum-if-off', SWARM, tolerance) : remark(tolerance),
+    after.canLose === 0 ? sideNote('quorum-if-off', SWARM, tolerance) : toDetailLine(tolerance),
     ...members
       .filter(({ isLeader }) => isLeader)
       .map(({ nodeId: id, name }) =>

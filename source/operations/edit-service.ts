@@ -168,7 +168,7 @@ function explainEdit(operation: EditService, entry: ClusterService, cluster: Clu
   const replicas = countReplicas(next, entry)
   const hasSameProgram = haveSameTasks(service, next) || changesOnlyPlacement(service, next)
   return [
-    ...settings.map(setting => ({ ...setting, isEffect: false, isSetting: true })),
+    ...settings.map(setting => ({ ...setting, isEffect: false, isSummaryLine: true })),
     ...explainOddVariables(operation.edit ?? NO_EDIT).map(text => warning('odd-variable', entry, text)),
     ...(entry.kind === 'job'
       ? []

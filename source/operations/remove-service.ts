@@ -7,7 +7,7 @@ import type { Task } from '../swarm/snapshot/task.ts'
 import { acceptedOutcome, type Calls, refusedBy } from './changes/calls.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { type OnService, servicePath } from './changes/service-operation.ts'
-import { type Consequence, guess, info, remark } from './consequences/consequence.ts'
+import { type Consequence, guess, info, toDetailLine } from './consequences/consequence.ts'
 import { mayReplaceTasks } from './consequences/task-replacement.ts'
 import { explainDataOfRemovedService } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
@@ -44,7 +44,7 @@ function explainRemoval(entry: ClusterService): readonly Consequence[] {
   return [
     danger('removal', entry, `Deletes ${service.name} and its settings. You can't undo this.`),
     ...explainRemovedTasks([entry]),
-    ...(stackOf(service) === '' ? [] : [remark(`Keeps the rest of the stack ${stackOf(service)}`)]),
+    ...(stackOf(service) === '' ? [] : [toDetailLine(`Keeps the rest of the stack ${stackOf(service)}`)]),
   ]
 }
 

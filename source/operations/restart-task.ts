@@ -11,7 +11,7 @@ import { DEFAULT_STOP_GRACE_NS } from '../swarm/rules/service-defaults.ts'
 import { formatNodeName, formatTaskName, type Task } from '../swarm/snapshot/task.ts'
 import { acceptedOutcome, type Calls, refusedBy, refusedOutcome } from './changes/calls.ts'
 import type { OnService } from './changes/service-operation.ts'
-import { type Consequence, guess, info, remark, toStepLine } from './consequences/consequence.ts'
+import { type Consequence, guess, info, toDetailLine, toSummaryLine } from './consequences/consequence.ts'
 import { checkOtherNodes } from './consequences/open-nodes.ts'
 import { type DataEffect, findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService, listVolumesOfSlots } from './data/service-data.ts'
@@ -116,9 +116,9 @@ function explainRestart(operation: RestartTask, entry: ClusterService, cluster: 
     ...(kind === 'server' && running === 1 ? [guess(guessOutage(entry, restart.delayMs))] : []),
     ...findAddressRace(entry, formatLastingHarm(running > 1), cluster).map(guess),
     ...(restart.maxAttempts > 0 ? [note('uses-attempt', entry, attempts)] : []),
-    toStepLine(`Stops its container on ${node}`),
+    toSummaryLine(`Stops its container on ${node}`),
     info(`Restart delay: ${formatShortDuration(restart.delayMs)}`),
-    remark('Docker and other dashboards show the stop like a crash'),
+    toDetailLine('Docker and other dashboards show the stop like a crash'),
   ]
 }
 

@@ -82,7 +82,7 @@ function explainRollback(entry: ClusterService, cluster: Cluster): readonly Cons
   const ageMs = cluster.snapshot.takenAt - findLastUpdateTime(service)
   return [
     ...(ageMs > DAY_MS
-      ? [{ ...info(`Undoes an update from ${formatShortDuration(ageMs)} ago`), isSetting: true }]
+      ? [{ ...info(`Undoes an update from ${formatShortDuration(ageMs)} ago`), isSummaryLine: true }]
       : []),
     ...joinMounts(changes).map(change => explainSettingChange(replaceNetworkId(change, cluster.lastNetworks ?? []))),
     ...(changes.length === 0 ? [info(NOTHING_DIFFERS[whyNothingDiffers(present, previous)])] : []),

@@ -111,7 +111,7 @@ export const createSequence = (operations: readonly [Operation, ...Operation[]])
 })
 
 /** The services that are broken before the sequence. They stop it only if they lose tasks. */
-export function listExcusedServices({ operations, rotation }: Sequence, cluster: Cluster): readonly ClusterService[] {
+export function listBrokenServices({ operations, rotation }: Sequence, cluster: Cluster): readonly ClusterService[] {
   const { finishedEarlier = [], repairs = [] } = rotation ?? {}
   return [...finishedEarlier, ...operations.flatMap(operation => findUpdatedServiceId(operation) ?? [])]
     .filter(id => !repairs.includes(id))

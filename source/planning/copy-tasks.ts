@@ -18,9 +18,9 @@ import { measureSeenStart } from '../swarm/life/task-life.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { isTerminal, stateRank, TASK_STATES, type TaskState } from '../swarm/rules/task-states.ts'
 import { asCount, asList, asNumber, asObject, asText } from '../swarm/snapshot/read-field.ts'
-import type { WatchedReading } from '../swarm/snapshot/sighting.ts'
+import type { WatchedReading } from '../swarm/snapshot/seen-state.ts'
 import { markRequestedStop, readSnapshot } from '../swarm/snapshot/snapshot.ts'
-import { type Task, withSighting } from '../swarm/snapshot/task.ts'
+import { type Task, withSeenState } from '../swarm/snapshot/task.ts'
 import { normaliseSpec, SPEC_VERSION } from './copy-services.ts'
 import type { ReadingClock } from './initial-swarm.ts'
 
@@ -49,16 +49,16 @@ type TaskFacts = Pick<StoredTask, 'isRecycled' | 'seenStart'> & { readonly state
 /** The facts about tasks that the API does not state, by task ID. The estimates of a plan depend on them. */
 const findTaskFacts = memoize((reading: WatchedReading): ReadonlyMap<string, TaskFacts> => {
   const recall = (task: Task): Task => {
-    const seen = reading.sightings?.get(task.id)
-    return seen?.state === task.sighting.state ? withSighting(task, seen) : task
+    const known = reading.seenStates?.get(task.id)
+    return known?.state === task.seen.state ? withSeenState(task, known) : task
   }
   const { snapshot, serviceById } = buildCluster(readSnapshot(reading, undefined, recall))
   return new Map(
     snapshot.tasks.map(task => {
-      const { id, serviceId, stateAt, sighting } = task
+      const { id, serviceId, stateAt, seen } = task
       const seenStart = measureSeenStart(task)
       const isRecycled = hasRecycledItself(task) && serviceById.get(serviceId)?.kind === 'server'
-      const isCorrected = stateAt !== sighting.at
+      const isCorrected = stateAt !== seen.at
       return [
         id,
         { ...(isCorrected && { stateAt }), ...(isRecycled && { isRecycled }), ...(seenStart && { seenStart }) },

@@ -3,7 +3,7 @@ import type { CommandPlan } from '../operations/commands/command-plan.ts'
 import type { MaintenancePlan, MaintenancePlanRequest } from '../operations/maintenance/maintenance-plan.ts'
 import type { WhatIfPart, WhatIfRequest } from '../operations/what-if/what-if-case.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
-import type { WatchedReading } from '../swarm/snapshot/sighting.ts'
+import type { WatchedReading } from '../swarm/snapshot/seen-state.ts'
 import type { WhatIfOptions } from './commands/command-copy.ts'
 import type { CopyAnswer } from './commands/command-trial.ts'
 import type { InitialSwarm } from './initial-swarm.ts'
@@ -111,7 +111,7 @@ const SLICE_SIZE = 100
 const LISTS: readonly ReadingList[] = ['nodes', 'services', 'tasks']
 
 function* splitReading(reading: WatchedReading): Generator<PlanWorkerMessage> {
-  const { info, version, clusterVolumes, sharedPaths, restartedTaskIds, sightings } = reading
+  const { info, version, clusterVolumes, sharedPaths, restartedTaskIds, seenStates } = reading
   yield {
     kind: 'begin',
     info,
@@ -119,7 +119,7 @@ function* splitReading(reading: WatchedReading): Generator<PlanWorkerMessage> {
     ...(clusterVolumes && { clusterVolumes }),
     ...(sharedPaths && { sharedPaths }),
     ...(restartedTaskIds && { restartedTaskIds }),
-    ...(sightings && { sightings }),
+    ...(seenStates && { seenStates }),
   }
   for (const list of LISTS) {
     for (let from = 0; from < reading[list].length; from += SLICE_SIZE) {

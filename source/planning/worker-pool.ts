@@ -8,7 +8,7 @@ import { type Operation, updatesService } from '../operations/operation.ts'
 import type { Plan } from '../operations/plan/plan.ts'
 import type { WhatIfPart, WhatIfRequest } from '../operations/what-if/what-if-case.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
-import type { WatchedReading } from '../swarm/snapshot/sighting.ts'
+import type { WatchedReading } from '../swarm/snapshot/seen-state.ts'
 import type { ExistingIds } from './initial-swarm.ts'
 import {
   findCasesInWorker,

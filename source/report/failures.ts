@@ -122,7 +122,7 @@ function createFailure(task: Task, failedAt: number, cluster: ComparableCluster,
   const { clockOffsetMs } = reading
   const readAt = reading.readAt ?? reading.at
   const inReading = (time: number) => Math.min(reading.at, Math.max(readAt, time + clockOffsetMs))
-  const wasAway = task.sighting.releasedAt !== null || task.lostWith === 'node'
+  const wasAway = task.seen.shutdownRequestedAt !== null || task.lostWith === 'node'
   const isLate = wasAway && failedAt + clockOffsetMs < readAt - SLACK_MS
   const at = isLate ? failedAt + clockOffsetMs : inReading(failedAt)
   return {
@@ -132,7 +132,7 @@ function createFailure(task: Task, failedAt: number, cluster: ComparableCluster,
     slotKey: slotKeyOf(task, cluster),
     slot: formatTaskName(task, cluster),
     at,
-    reportedAt: isLate ? inReading(task.sighting.at) : null,
+    reportedAt: isLate ? inReading(task.seen.at) : null,
     ranAgainAt: null,
     isFinal: false,
   }

@@ -19,7 +19,7 @@ import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { explainOtherContent, findLastError, OTHER_CONTENT } from '../../swarm/masking/docker-output.ts'
 import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
-import type { WatchedReading } from '../../swarm/snapshot/sighting.ts'
+import type { WatchedReading } from '../../swarm/snapshot/seen-state.ts'
 import type { Effect } from '../state/effect.ts'
 
 export type CommandContext = {
@@ -28,7 +28,7 @@ export type CommandContext = {
   readonly startPlanWorker: StartPlanWorker
 }
 
-type CommandEffect = Pick<WatchedReading, 'sharedPaths' | 'sightings'> & {
+type CommandEffect = Pick<WatchedReading, 'sharedPaths' | 'seenStates'> & {
   readonly host: number
   readonly command: UserCommand
 }
@@ -53,7 +53,7 @@ export async function planUserCommand(
 
 /** Reads the swarm again, on a connection of its own: the dashboard's readings may lack the latest tasks. */
 export async function readAndPlan(
-  { host, command, sharedPaths = [], sightings }: CommandEffect,
+  { host, command, sharedPaths = [], seenStates }: CommandEffect,
   { engines, environment }: Omit<CommandContext, 'startPlanWorker'>,
   openCopy: PlanOptions['openCopy'],
   signal: AbortSignal,
@@ -65,7 +65,7 @@ export async function readAndPlan(
     )
     if (!read.ok) return { ok: false, reason: 'no-reading', text: explainEngineProblem(read.problem) }
     const words = wordsOf(command)
-    const reading: WatchedReading = { ...read.value, sharedPaths, sightings }
+    const reading: WatchedReading = { ...read.value, sharedPaths, seenStates }
     return await planCommand({ words, environment, engine, reading, openCopy, signal })
   } finally {
     engine.close()

@@ -16,7 +16,7 @@ import { createWorkerPool } from '../../planning/worker-pool.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { buildEarlyCluster } from '../../swarm/cluster/early-cluster.ts'
 import { processReading } from '../../swarm/process-reading.ts'
-import { listEarlierSightings } from '../../swarm/snapshot/sighting.ts'
+import { listEarlierStates } from '../../swarm/snapshot/seen-state.ts'
 import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
 import type { Effect } from '../state/effect.ts'
 import { resourceKey } from '../state/resource.ts'
@@ -283,8 +283,8 @@ export function createPerform(
     commandPlan = new AbortController()
     const { signal } = commandPlan
     const { planUserCommand } = await import('./perform-commands.ts')
-    const sightings = workers.readingOf(effect.host)?.sightings
-    const result = await planUserCommand({ ...effect, sightings }, commandContext, signal)
+    const seenStates = workers.readingOf(effect.host)?.seenStates
+    const result = await planUserCommand({ ...effect, seenStates }, commandContext, signal)
     if (!signal.aborted) dispatch({ kind: 'command-planned', requestId: effect.requestId, result })
   }
 
@@ -354,7 +354,7 @@ export function createPerform(
     const processed = await runInSteps(processReading(reading, clusterOptions), clock)
     if (signal.aborted) return
     abandon(requestId)
-    workers.setReading(host, { ...reading, sightings: listEarlierSightings(processed.cluster.snapshot.tasks) })
+    workers.setReading(host, { ...reading, seenStates: listEarlierStates(processed.cluster.snapshot.tasks) })
     dispatch({ kind: 'reading-received', requestId, host, reading, roundTripMs, tasksAgeMs, processed })
   }
 }

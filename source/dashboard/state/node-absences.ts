@@ -124,7 +124,7 @@ export function absentSince(absences: NodeAbsences, nodeId: string): number | nu
  * reported a crash. A new leader lists the task as running until then, even if the crash was minutes ago.
  */
 export function findSilence(absences: NodeAbsences, task: Task): number | null {
-  const { storedAt } = task.sighting
+  const { storedAt } = task.seen
   const endsWithReport = ({ since, until }: Absence): boolean =>
     task.createdAt < since && since <= storedAt && until !== null && hasEndedBeforeReturn(task, until)
   const last = hasEndedByItself(task) ? absences.get(task.nodeId)?.findLast(endsWithReport) : undefined
@@ -143,25 +143,29 @@ export function nodeLostAt(absences: NodeAbsences, task: Task, removedAt: number
 }
 
 function wasLostIn({ kind, since, until }: Absence, task: Task): boolean {
-  const { state, createdAt, sighting } = task
+  const { state, createdAt, seen } = task
   if (!isTerminal(state) && until === null) return kind !== 'doubted'
-  const isEndSeen = isTerminal(state) && state !== 'complete' && sighting.earlier !== null
+  const isEndSeen = isTerminal(state) && state !== 'complete' && seen.earlier !== null
   // A node can be back, start a task and fail again in a time without readings.
   const ranMeanwhile =
-    sighting.earlier?.state === 'running' && (sighting.releasedAt ?? Number.POSITIVE_INFINITY) < (until ?? 0)
+    seen.earlier?.state === 'running' && (seen.shutdownRequestedAt ?? Number.POSITIVE_INFINITY) < (until ?? 0)
   if (createdAt >= since) return kind === 'down' && ranMeanwhile
-  if (isTerminal(state) && (!isEndSeen || sighting.storedAt < since)) return false
+  if (isTerminal(state) && (!isEndSeen || seen.storedAt < since)) return false
   const hasEnded = isEndSeen && (until === null || hasEndedBeforeReturn(task, until))
   // Swarm replaces the tasks of a node only when it is down. Before that, the node may still have them when it is back.
   if (hasEnded && (kind === 'down' || mayHaveEndedWithEngine(task))) return true
   // A node can be marked as down, and be back, between two readings.
   const mayHaveBeenDown = kind === 'down' || (until !== null && until - since >= MISSED_HEARTBEATS_MS)
-  return mayHaveBeenDown && sighting.releasedAt !== null && sighting.releasedAt <= (until ?? Number.POSITIVE_INFINITY)
+  return (
+    mayHaveBeenDown &&
+    seen.shutdownRequestedAt !== null &&
+    seen.shutdownRequestedAt <= (until ?? Number.POSITIVE_INFINITY)
+  )
 }
 
 /** Swarm lists a dead task as running until its node reports. That can take long, so the node's own time counts too. */
 function hasEndedBeforeReturn(task: Task, returnedAt: number): boolean {
-  const { storedAt } = task.sighting
+  const { storedAt } = task.seen
   const endedAt = dateReportedEnd(task)
   if (endedAt === null) return storedAt <= returnedAt + MAX_REPORT_DELAY_MS
   return Math.min(endedAt, storedAt) <= returnedAt + REPORT_MS

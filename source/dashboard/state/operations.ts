@@ -205,7 +205,7 @@ export type RunningSequence = {
   /** The cluster when the last operation was sent; `null` before the first one. */
   readonly clusterBefore: Cluster | null
   /** The IDs of the services that were broken at the start. They stop the sequence only if they lose tasks. */
-  readonly excused: readonly string[]
+  readonly brokenBefore: readonly string[]
   /** The services of the operations that have ended. */
   readonly finished: readonly FinishedService[]
   /** The IDs of the finished services whose operation has failed, in this run or in an interrupted one. */

@@ -8,9 +8,9 @@ import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { ObservedTask, Period } from '../../swarm/life/task-life.ts'
 import { createNodeNames, type Node } from '../../swarm/snapshot/node.ts'
+import type { SeenState } from '../../swarm/snapshot/seen-state.ts'
 import type { Service, ServiceMode } from '../../swarm/snapshot/service.ts'
-import type { Sighting } from '../../swarm/snapshot/sighting.ts'
-import { followTask, type Task, withSighting } from '../../swarm/snapshot/task.ts'
+import { followTask, type Task, withSeenState } from '../../swarm/snapshot/task.ts'
 import { type TaskDifference, toTaskDifference } from '../../swarm/snapshot/task-difference.ts'
 import { type NodeAbsences, nodeLostAt, updateNodeAbsences } from './node-absences.ts'
 
@@ -24,10 +24,10 @@ export type TaskHistory = {
   /** By service ID. */
   readonly services: ReadonlyMap<string, ServiceHistory>
   /**
-   * The sightings of the listed tasks that have changed, by service ID and task ID. A moment of the past gets them from
+   * The seen states of the listed tasks that have changed, by service ID and task ID. A moment of the past gets them from
    * here, because it does not follow from the reading before.
    */
-  readonly sightings: ReadonlyMap<string, ReadonlyMap<string, Sighting>>
+  readonly seenStates: ReadonlyMap<string, ReadonlyMap<string, SeenState>>
   /** How many deleted tasks are stored for all services together. */
   readonly taskCount: number
   readonly nodeAbsences: NodeAbsences
@@ -52,7 +52,7 @@ export const NO_TASK_HISTORY: TaskHistory = {
   firstReadAt: 0,
   firstServices: null,
   services: new Map(),
-  sightings: new Map(),
+  seenStates: new Map(),
   taskCount: 0,
   nodeAbsences: new Map(),
   nodeNames: new Map(),
@@ -211,40 +211,40 @@ function applyDifference(
   return {
     ...history,
     services,
-    sightings: updateSightings(history.sightings, { changed, removed }, before.snapshot.takenAt, copies),
+    seenStates: updateSeenStates(history.seenStates, { changed, removed }, before.snapshot.takenAt, copies),
     taskCount,
   }
 }
 
 /** Copies only the maps of services with changed tasks: one reading changes few. */
-function updateSightings(
-  known: TaskHistory['sightings'],
+function updateSeenStates(
+  known: TaskHistory['seenStates'],
   { changed, removed }: Pick<TaskDifference, 'changed' | 'removed'>,
   lastReadAt: number,
   copies: CopyOnWrite,
-): TaskHistory['sightings'] {
+): TaskHistory['seenStates'] {
   if (changed.length + removed.length === 0) return known
-  const sightings = copies.mutableMap(known)
+  const seenStates = copies.mutableMap(known)
   for (const { before, after } of changed) {
     const { id, serviceId } = after
-    const ofTasks = sightings.get(serviceId)
-    const { sighting } = followTask(withSighting(before, ofTasks?.get(id) ?? before.sighting), after, lastReadAt)
-    sightings.set(serviceId, copies.mutableMap(ofTasks).set(id, sighting))
+    const ofTasks = seenStates.get(serviceId)
+    const { seen } = followTask(withSeenState(before, ofTasks?.get(id) ?? before.seen), after, lastReadAt)
+    seenStates.set(serviceId, copies.mutableMap(ofTasks).set(id, seen))
   }
   for (const { id, serviceId } of removed) {
-    const ofTasks = sightings.get(serviceId)
+    const ofTasks = seenStates.get(serviceId)
     if (ofTasks?.has(id) !== true) continue
     const left = copies.mutableMap(ofTasks)
     left.delete(id)
-    if (left.size === 0) sightings.delete(serviceId)
-    else sightings.set(serviceId, left)
+    if (left.size === 0) seenStates.delete(serviceId)
+    else seenStates.set(serviceId, left)
   }
-  return sightings
+  return seenStates
 }
 
-/** Gives a task from a recording the sightings that it had in the live dashboard. */
-export const recallTask = ({ sightings }: TaskHistory, task: Task): Task =>
-  withSighting(task, sightings.get(task.serviceId)?.get(task.id) ?? task.sighting)
+/** Gives a task from a recording the seen states that it had in the live dashboard. */
+export const recallTask = ({ seenStates }: TaskHistory, task: Task): Task =>
+  withSeenState(task, seenStates.get(task.serviceId)?.get(task.id) ?? task.seen)
 
 /** Adds the observed history to a task that Swarm still lists. */
 export const withObservedHistory = ({ nodeAbsences }: Pick<TaskHistory, 'nodeAbsences'>, task: Task): ObservedTask => ({

@@ -1,10 +1,7 @@
 import { ALL_NAMES, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { RISK_COLOURS, type RiskColour, type RiskKind, rankKind } from '../risks/risk-kinds.ts'
 
-/**
- * One effect of an operation, as a question lists it. A `Risk` is a consequence with data. `isGuess`: derived from the
- * last reading; a computed plan replaces it. `isRemark`: shown only in the details, and listed last.
- */
+/** One effect of an operation, as a question lists it. A `Risk` is a consequence with data. */
 export type Consequence = {
   /** The caution that it needs: Enter does not confirm a danger. `colourOf` has its colour. */
   readonly weight: 'info' | 'warning' | 'danger'
@@ -23,16 +20,18 @@ export type Consequence = {
   readonly recorded?: string
   /** The text with the values that `text` masks. The user has to ask for it. */
   readonly revealed?: string
+  /** Derived from the last reading. A computed plan replaces it. */
   readonly isGuess?: boolean
-  readonly isRemark?: boolean
+  /** Shown only in the details, and listed last. */
+  readonly isDetailLine?: boolean
   /** Says what the operation does, for the short question. Not needed if the first harmless consequence does. */
   readonly isEffect?: boolean
   /** The time that the operation takes. The short question has it in its border. */
   readonly isDuration?: boolean
   /** The text as a row of the table in the details. */
   readonly cells?: TaskCells
-  /** A changed setting, or a step of a sequence. The short question has a line for each. */
-  readonly isSetting?: boolean
+  /** Has its own line in the short question, as a changed setting or a step of a sequence does. */
+  readonly isSummaryLine?: boolean
   /** Left out if the plan finds that the operation needs a removed object. */
   readonly needsObjects?: boolean
   /** A state that continues as before, such as a failure. It is never a new risk. */
@@ -66,10 +65,10 @@ export function describe(wording: Wording): Pick<Consequence, 'text' | 'fullText
 }
 
 export const info = (wording: Wording): Consequence => ({ weight: 'info', ...describe(wording) })
-export const remark = (wording: Wording): Consequence => ({ ...info(wording), isRemark: true })
+export const toDetailLine = (wording: Wording): Consequence => ({ ...info(wording), isDetailLine: true })
 export const effect = (wording: Wording): Consequence => ({ ...info(wording), isEffect: true })
 export const toDurationLine = (text: string): Consequence => ({ ...info(text), isDuration: true })
-export const toStepLine = (wording: Wording): Consequence => ({ ...info(wording), isSetting: true })
+export const toSummaryLine = (wording: Wording): Consequence => ({ ...info(wording), isSummaryLine: true })
 export const guess = <C extends Consequence>(consequence: C): C => ({ ...consequence, isGuess: true })
 
 /** A note has no colour, whatever its kind. A line without a kind, such as an error message, follows its weight. */
@@ -81,14 +80,14 @@ export function colourOf({ kind, weight }: Pick<Consequence, 'kind' | 'weight'>)
 
 export const isRed = (consequence: Pick<Consequence, 'kind' | 'weight'>): boolean => colourOf(consequence) === 'red'
 
-/** Red risks, yellow risks, effects, notes, remarks. */
+/** Red risks, yellow risks, effects, notes, details. */
 export const compareBySeverity = (one: Consequence, other: Consequence): number =>
   severityOf(other) - severityOf(one) ||
   rankWeight(other) - rankWeight(one) ||
   rankKind(one.kind) - rankKind(other.kind)
 
 function severityOf(consequence: Consequence): number {
-  if (consequence.isRemark === true) return -2
+  if (consequence.isDetailLine === true) return -2
   return consequence.weight === 'info' && isNote(consequence) ? -1 : rankColour(consequence)
 }
 

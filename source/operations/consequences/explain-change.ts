@@ -16,9 +16,9 @@ import {
 import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { explainGracefulSequence } from '../questions/graceful-drain.ts'
 import { danger, isRisk, listSubjects, type Risk } from '../risks/risk.ts'
-import { areCounted, listExcusedServices, type Sequence } from '../sequence.ts'
+import { areCounted, listBrokenServices, type Sequence } from '../sequence.ts'
 import { explainJobRestart, explainLostRollback, resumesUpdate } from './any-update.ts'
-import { type Consequence, describe, remark, toStepLine } from './consequence.ts'
+import { type Consequence, describe, toDetailLine, toSummaryLine } from './consequence.ts'
 import { type EngineRestart, explainEngineRestart } from './engine-restart.ts'
 import { explainStrandedTasks } from './eviction.ts'
 import { explainServiceUpdate, type ServiceUpdate } from './service-update.ts'
@@ -37,10 +37,10 @@ export const explainChange = memoizePair((change: Change, cluster: Cluster): rea
     ...explainChangedNodes(operations, cluster),
     ...explainNewerManager(operations, cluster),
     ...(change.kind === 'sequence'
-      ? [...explainExcused(change, cluster), ...consequencesOfSequence(change, cluster)]
-      : consequencesOf(change, cluster)),
+      ? [...explainBrokenServices(change, cluster), ...explainSequence(change, cluster)]
+      : explainOperation(change, cluster)),
   ]
-  return isRepair(change, cluster) ? consequences.map(line => quietenFault(line, cluster)) : consequences
+  return isRepair(change, cluster) ? consequences.map(line => moveFaultToDetails(line, cluster)) : consequences
 })
 
 /** Takes all operations together, so that a service gets one warning for several nodes. */
@@ -72,16 +72,16 @@ function isRepair(change: Operation | Sequence, { serviceById, snapshot }: Clust
 }
 
 /** The fault that a change repairs is no risk of that change. Only the details mention it. */
-function quietenFault(line: Consequence, cluster: Cluster): Consequence {
+function moveFaultToDetails(line: Consequence, cluster: Cluster): Consequence {
   const services = (line.subjects ?? []).flatMap(({ id }) => cluster.serviceById.get(id) ?? [])
   const isFault =
     line.kind === 'below-target' ||
     (line.kind === 'resumes-update' &&
       services.every(entry => resumesUpdate(entry) || isServiceFailing(entry, cluster)))
-  return isFault ? remark(line.fullText ?? line.text) : line
+  return isFault ? toDetailLine(line.fullText ?? line.text) : line
 }
 
-function consequencesOf(operation: Operation, cluster: Cluster): readonly Consequence[] {
+function explainOperation(operation: Operation, cluster: Cluster): readonly Consequence[] {
   const subject = findSubject(operation, cluster)
   const { name } = operation
   if (subject === undefined) {
@@ -103,57 +103,58 @@ const explainLockOf = (subject: OperationSubject): readonly Consequence[] =>
   subject !== null && 'node' in subject ? explainLock(subject) : []
 
 /** Returns only the risks of each operation, with its name. The other consequences would be many similar lines. */
-function consequencesOfSequence({ operations, title }: Sequence, cluster: Cluster): readonly Consequence[] {
+function explainSequence({ operations, title }: Sequence, cluster: Cluster): readonly Consequence[] {
   const [first, ...rest] = operations
   const node = 'nodeId' in first ? cluster.nodeById.get(first.nodeId) : undefined
   if (title.action === 'drain-gracefully' && node !== undefined) return explainGracefulSequence(node, cluster)
-  if (rest.length === 0) return consequencesOf(first, cluster)
+  if (rest.length === 0) return explainOperation(first, cluster)
   const groups = [...Map.groupBy(operations, ({ kind }) => kind).values()].map(alike => ({
     alike,
-    together: consequencesTogether(alike, cluster),
+    together: explainTogether(alike, cluster),
   }))
   const single = new Set(groups.flatMap(({ alike, together }) => (together === null ? alike : [])))
   const names = operations.map(({ name }) => name)
-  const isTitleCounted = title.action === first.kind || title.action === 'rebalance'
+  // These titles have only the number of a long list, so the names need a line in the short question.
+  const toOrderLine = title.action === first.kind || title.action === 'rebalance' ? toSummaryLine : toDetailLine
   return [
     ...groups.flatMap(({ together }) => together ?? []),
-    ...nameSubjects(operations.filter(operation => single.has(operation)).flatMap(one => listRisksOf(one, cluster))),
+    ...prefixWithNames(operations.filter(operation => single.has(operation)).flatMap(one => listRisksOf(one, cluster))),
     ...listStackLines(operations, cluster),
-    remark("One after another. If one fails, the rest don't start; finished ones stay."),
-    ...(areCounted(names)
-      ? [(isTitleCounted ? toStepLine : remark)(max => `In this order: ${formatList(names, max)}`)]
-      : []),
+    toDetailLine("One after another. If one fails, the rest don't start; finished ones stay."),
+    ...(areCounted(names) ? [toOrderLine(max => `In this order: ${formatList(names, max)}`)] : []),
   ]
 }
 
-/** A step line, because warnings about the same services may fill the short question. */
-function explainExcused(sequence: Sequence, cluster: Cluster): readonly Consequence[] {
-  const names = listExcusedServices(sequence, cluster).map(({ service }) => service.name)
+/** Names the services that already fail. The line is always shown, even if warnings fill the short question. */
+function explainBrokenServices(sequence: Sequence, cluster: Cluster): readonly Consequence[] {
+  const names = listBrokenServices(sequence, cluster).map(({ service }) => service.name)
   if (names.length === 0) return []
   const clause =
     names.length === 1
       ? 'fails: the steps continue unless it loses tasks'
       : 'fail: the steps continue unless they lose tasks'
-  const create = isRepair(sequence, cluster) ? remark : toStepLine
-  return [create(max => `${formatList(names, max)} already ${clause}`)]
+  const toLine = isRepair(sequence, cluster) ? toDetailLine : toSummaryLine
+  return [toLine(max => `${formatList(names, max)} already ${clause}`)]
 }
 
-/** A stack stands for several services, so its lines of the short question stay. Equal ones come first, and only once. */
+/** Keeps the summary lines of each stack, because it stands for several services. Equal ones come first, and only once. */
 function listStackLines(operations: readonly Operation[], cluster: Cluster): readonly Consequence[] {
   const lines = operations.flatMap(operation =>
-    ('scaled' in operation ? consequencesOf(operation, cluster) : []).flatMap(({ isSetting, text, fullText = text }) =>
-      isSetting ? { name: operation.name, fullText } : [],
+    ('scaled' in operation ? explainOperation(operation, cluster) : []).flatMap(
+      ({ isSummaryLine, text, fullText = text }) => (isSummaryLine ? { name: operation.name, fullText } : []),
     ),
   )
   return [...Map.groupBy(lines, ({ fullText }) => fullText)]
     .toSorted(([, one], [, other]) => other.length - one.length)
     .map(([text, alike]) =>
-      toStepLine(alike.length === operations.length ? text : `${formatNames(alike.map(({ name }) => name))}: ${text}`),
+      toSummaryLine(
+        alike.length === operations.length ? text : `${formatNames(alike.map(({ name }) => name))}: ${text}`,
+      ),
     )
 }
 
 /** `null` if each operation has its own consequences. */
-function consequencesTogether(alike: readonly Operation[], cluster: Cluster): readonly Consequence[] | null {
+function explainTogether(alike: readonly Operation[], cluster: Cluster): readonly Consequence[] | null {
   const [first] = alike
   const explain = first === undefined ? undefined : definitionOf(first).consequencesTogether
   const subjects = alike.flatMap(operation => findSubject(operation, cluster) ?? [])
@@ -166,12 +167,12 @@ function consequencesTogether(alike: readonly Operation[], cluster: Cluster): re
 type NamedRisk = { readonly risk: Risk; readonly name: string }
 
 const listRisksOf = (operation: Operation, cluster: Cluster): readonly NamedRisk[] =>
-  consequencesOf(operation, cluster)
+  explainOperation(operation, cluster)
     .filter(isRisk)
     .map(risk => ({ risk, name: operation.name }))
 
-/** Equal risks share a line. Texts that contain the name already stay as they are. */
-function nameSubjects(risks: readonly NamedRisk[]): readonly Risk[] {
+/** Puts the names before each risk. Equal risks share a line. Texts that contain the name already stay as they are. */
+function prefixWithNames(risks: readonly NamedRisk[]): readonly Risk[] {
   const alike = Map.groupBy(risks, ({ risk }) => `${risk.weight} ${risk.text}`)
   return [...alike.values()].flatMap(group =>
     group.slice(0, 1).map(({ risk, name }) => {

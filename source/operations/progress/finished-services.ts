@@ -32,7 +32,7 @@ export type FinishedService = {
   readonly oldTaskIds: ReadonlySet<string>
   /** The end of the step, by the swarm's clock. */
   readonly finishedAt: number
-  /** Set for an excused service, which must only keep its tasks. Otherwise `null`: no task may fail. */
+  /** Set for a service that was broken before, and must only keep its tasks. Otherwise `null`: no task may fail. */
   readonly tasksBefore: TaskCounts | null
   /**
    * Set after a drain: the keys of the slots that it has moved. Only their tasks count, and only once they have started,
@@ -45,9 +45,9 @@ export type FinishedService = {
 type TaskCounts = { readonly working: number; readonly crashFree: number }
 
 /** `before` and `after`: the readings at both ends of the step. */
-export type FinishedStep = { readonly before: Cluster; readonly after: Cluster; readonly isExcused: boolean }
+export type FinishedStep = { readonly before: Cluster; readonly after: Cluster; readonly wasBroken: boolean }
 
-export function toFinishedService(entry: ClusterService, { before, after, isExcused }: FinishedStep): FinishedService {
+export function toFinishedService(entry: ClusterService, { before, after, wasBroken }: FinishedStep): FinishedService {
   const { service, slots } = entry
   const old = before.serviceById.get(service.id) ?? entry
   const knownIds = new Set(old.slots.flatMap(({ tasks }) => tasks.map(({ id }) => id)))
@@ -59,7 +59,7 @@ export function toFinishedService(entry: ClusterService, { before, after, isExcu
     taskVersions: new Set(slots.flatMap(({ liveTask }) => liveTask?.template.version ?? [])),
     oldTaskIds: new Set(replaced.filter(task => knownIds.has(task.id) || hasFailedToStart(task)).map(({ id }) => id)),
     finishedAt: after.snapshot.takenAt,
-    tasksBefore: isExcused ? countTasks(old, before) : null,
+    tasksBefore: wasBroken ? countTasks(old, before) : null,
   }
 }
 
@@ -75,7 +75,7 @@ export function listMovedServices(
     const moved = listCrashFreeSlots(old, before).filter(({ liveTask }) => liveTask?.nodeId === nodeId)
     if (entry === undefined || moved.length === 0) return []
     return {
-      ...toFinishedService(entry, { before, after, isExcused: false }),
+      ...toFinishedService(entry, { before, after, wasBroken: false }),
       taskVersions: new Set(entry.slots.flatMap(({ tasks }) => tasks.map(({ template }) => template.version))),
       movedSlots: moved.map(({ key }) => key),
     }
@@ -132,7 +132,7 @@ export function findNewFailure(
 /** `open`: the update still runs, or the missing tasks may still start. */
 type KeptTasks = { readonly kind: 'kept' | 'open' } | (ResultDetail & { readonly kind: 'fewer-tasks' })
 
-/** Compares the tasks of an excused service with those before its step. */
+/** Compares the tasks of a service that was already broken with those before its step. */
 export function checkKeptTasks(finished: FinishedService, cluster: Cluster): KeptTasks {
   const { id, version, tasksBefore, finishedAt } = finished
   const entry = cluster.serviceById.get(id)

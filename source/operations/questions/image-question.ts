@@ -9,7 +9,7 @@ import {
   toImageArguments,
   UNRESOLVED,
 } from '../changes/image-resolution.ts'
-import { type Consequence, remark } from '../consequences/consequence.ts'
+import { type Consequence, toDetailLine } from '../consequences/consequence.ts'
 import { type OperationOf, targetKeyOf } from '../operation.ts'
 import { findImageRisk } from '../risks/image-risks.ts'
 import { createClauseRisk, danger, warning } from '../risks/risk.ts'
@@ -58,7 +58,7 @@ function explainLookup({ operation, sendsLogin, lookup }: ImageChange, cluster: 
   const stored = sendsLogin && entry !== undefined ? [warnOfReplacedLogin(entry)] : []
   if (risk !== null) return [createClauseRisk(risk.weight, risk.kind, subject, risk.clause), ...stored]
   const isLoginKept = answer.kind === 'found' && login.kind === 'sent' && !sendsLogin
-  return isLoginKept ? [remark('The image is private: the nodes use the login that the service has now')] : stored
+  return isLoginKept ? [toDetailLine('The image is private: the nodes use the login that the service has now')] : stored
 }
 
 /** Says what the printed command leaves out with a docker CLI that asks no registry. No flag sets the platforms. */
@@ -73,8 +73,10 @@ function explainCliDifference(operation: ImageOperation, { nodes, serviceById }:
       .join()
   const fitsOtherNodes = next.length > 0 && listNodes(next) !== listNodes(service.settings.platforms)
   const lead = `With ${CLI_WITHOUT_LOOKUP}, the command`
-  if (fitsOtherNodes) return [{ ...remark(`${lead} keeps the old platforms`), isEffect: true }]
-  return toImageArguments(operation, service.image).image === image ? [] : [remark(`${lead} doesn't pin the image`)]
+  if (fitsOtherNodes) return [{ ...toDetailLine(`${lead} keeps the old platforms`), isEffect: true }]
+  return toImageArguments(operation, service.image).image === image
+    ? []
+    : [toDetailLine(`${lead} doesn't pin the image`)]
 }
 
 /** A plan has no logins, so it does not show the rejected tasks that start with the new one. */

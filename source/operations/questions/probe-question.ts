@@ -4,7 +4,7 @@ import { formatShellCommand } from '../../basics/shell-command.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { explainNoProbe, listRemovalCommands, PROBE_LIFETIME_MS } from '../../swarm/network/probes.ts'
-import { effect, remark, toStepLine } from '../consequences/consequence.ts'
+import { effect, toDetailLine, toSummaryLine } from '../consequences/consequence.ts'
 import { listConsequences } from './create-question.ts'
 import type { Question, SendProbes } from './question.ts'
 
@@ -18,14 +18,16 @@ export function askBeforeProbes(action: SendProbes, { nodes }: Cluster): Questio
     ...listConsequences([
       ...(names.length === 0
         ? []
-        : [toStepLine(max => `Removes probes past their time limit: ${formatList(names, max)}`)]),
-      toStepLine(`Pulls and runs ${image} on ${formatCount(count, 'node')}, in a temporary network`),
-      toStepLine(
+        : [toSummaryLine(max => `Removes probes past their time limit: ${formatList(names, max)}`)]),
+      toSummaryLine(`Pulls and runs ${image} on ${formatCount(count, 'node')}, in a temporary network`),
+      toSummaryLine(
         `Removes all of it afterwards; probes also end by themselves after ${formatRoundedDuration(PROBE_LIFETIME_MS)}`,
       ),
       effect('For another image: :check-network --traffic --image IMAGE'),
-      remark(`The temporary network has the MTU and the encryption of ${network ?? 'each overlay network in turn'}`),
-      remark('The pulled image stays on the nodes'),
+      toDetailLine(
+        `The temporary network has the MTU and the encryption of ${network ?? 'each overlay network in turn'}`,
+      ),
+      toDetailLine('The pulled image stays on the nodes'),
     ]),
     commands: [
       ...listRemovalCommands(expired),

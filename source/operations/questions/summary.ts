@@ -23,7 +23,9 @@ export function findEffects(consequences: readonly Consequence[]): readonly Cons
   const marked = consequences.filter(({ isEffect }) => isEffect)
   return marked.length > 0
     ? marked
-    : consequences.filter(one => one.weight === 'info' && !isNote(one) && !one.isRemark && !one.isSetting).slice(0, 1)
+    : consequences
+        .filter(one => one.weight === 'info' && !isNote(one) && !one.isDetailLine && !one.isSummaryLine)
+        .slice(0, 1)
 }
 
 /** The word for the answer yes: `drain`, `roll back`, `kill`. */

@@ -122,7 +122,7 @@ export function remediesForStuckTask(
 
 /** The remedies for the cause of the task's error. Empty if the cause is in the log of its program. */
 export function listFixes(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
-  const wasSeenRunning = task.sighting.earlier?.state === 'running'
+  const wasSeenRunning = task.seen.earlier?.state === 'running'
   const fixes = describeTaskEnd(task, service).isProbablyUnhealthy
     ? [
         inspectHealthCheck(task, formatNodeName(task.nodeId, cluster)),

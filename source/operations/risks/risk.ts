@@ -54,7 +54,7 @@ export const warning = createRisk('warning')
 export const danger = createRisk('danger')
 
 /** A note that only the details of a question show. */
-export const sideNote: typeof note = (...parts) => ({ ...note(...parts), isRemark: true })
+export const sideNote: typeof note = (...parts) => ({ ...note(...parts), isDetailLine: true })
 
 function toSubject(affected: Affected): RiskSubject {
   if ('node' in affected) return { id: affected.node.id, name: affected.name }

@@ -33,7 +33,7 @@ export function summariseByWeight(risks: readonly Risk[]): readonly Consequence[
       (one, other) =>
         rankWeight(other.line) - rankWeight(one.line) ||
         one.position - other.position ||
-        Number(one.line.isRemark === true) - Number(other.line.isRemark === true) ||
+        Number(one.line.isDetailLine === true) - Number(other.line.isDetailLine === true) ||
         rankKind(one.line.kind) - rankKind(other.line.kind),
     )
     .map(({ line }) => line)

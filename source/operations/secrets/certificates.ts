@@ -4,7 +4,7 @@ import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import type { SecretContent } from '../../swarm/rules/secret-rules.ts'
 import type { FileReference } from '../../swarm/snapshot/service.ts'
-import { type Consequence, toStepLine } from '../consequences/consequence.ts'
+import { type Consequence, toSummaryLine } from '../consequences/consequence.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 import { identifyDer, readPem } from './certificate-formats.ts'
 import { findVersionIn, type NewVersion, type Rotation, splitVersionName } from './secret-versions.ts'
@@ -16,7 +16,7 @@ export function explainCertificate(content: SecretContent): readonly Consequence
   const names = listNames(certificate)
   const format = (max: number): string =>
     `  Valid until ${formatEnd(certificate)}${names.length === 0 ? '' : ` for ${formatNames(names, max)}`}`
-  return [{ ...toStepLine(format), recorded: `  ${NOT_RECORDED}` }]
+  return [{ ...toSummaryLine(format), recorded: `  ${NOT_RECORDED}` }]
 }
 
 /** Files of the wrong kind, keys that match no certificate, expired certificates, and halves of a pair that go alone. */

@@ -3,7 +3,7 @@ import { formatCount } from '../../basics/text.ts'
 import { createLineMasker } from '../../swarm/masking/mask-config.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import type { SecretContent } from '../../swarm/rules/secret-rules.ts'
-import { type Consequence, info, toStepLine } from '../consequences/consequence.ts'
+import { type Consequence, info, toSummaryLine } from '../consequences/consequence.ts'
 
 /** The changed lines of a config, for a question. Passwords are masked, and files get none of the text. */
 export function explainConfigChanges(before: SecretContent, after: SecretContent): readonly Consequence[] {
@@ -11,17 +11,17 @@ export function explainConfigChanges(before: SecretContent, after: SecretContent
   const [old, next] = [splitLines(before), splitLines(after)]
   if (old === null || next === null) return []
   const lines = listChangedLines(old, next)
-  if (lines === null) return [toStepLine(`  More than ${MAX_LINES} lines change`)]
-  if (lines.length === 0) return [toStepLine('  Only line ends or the encoding change')]
+  if (lines === null) return [toSummaryLine(`  More than ${MAX_LINES} lines change`)]
+  if (lines.length === 0) return [toSummaryLine('  Only line ends or the encoding change')]
   const hidden = lines.length - SHORT_LINES
   const describe = (create: typeof info) => (text: string) => ({ ...create(text), recorded: `  ${NOT_RECORDED}` })
   return [
-    ...lines.slice(0, SHORT_LINES).map(describe(toStepLine)),
+    ...lines.slice(0, SHORT_LINES).map(describe(toSummaryLine)),
     ...lines.slice(SHORT_LINES).map(describe(info)),
     ...(hidden > 0
       ? [
           {
-            ...toStepLine(`  and ${formatCount(hidden, 'more line')}: press ?`),
+            ...toSummaryLine(`  and ${formatCount(hidden, 'more line')}: press ?`),
             fullText: `${lines.length} changed lines`,
           },
         ]

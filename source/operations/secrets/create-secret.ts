@@ -12,7 +12,7 @@ import {
 } from '../../swarm/rules/secret-rules.ts'
 import { acceptedOutcome, type Calls, refusedBy } from '../changes/calls.ts'
 import { formatLabelWords } from '../changes/labels.ts'
-import { info, remark } from '../consequences/consequence.ts'
+import { info, toDetailLine } from '../consequences/consequence.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { converged } from '../progress/progress.ts'
 import { note, type Risk, warning } from '../risks/risk.ts'
@@ -46,7 +46,7 @@ export function defineSecretCreation<Kind extends SecretKind>(
       ...explainEncoding(kind, operation),
       ...explainDamage(operation),
       { ...info(`Stores ${formatContent(operation)}`), recorded: 'Stores the content' },
-      remark(kind === 'secret' ? "You can't read or change it later" : "You can't change it later"),
+      toDetailLine(kind === 'secret' ? "You can't read or change it later" : "You can't change it later"),
     ],
     mayStopTasks: () => false,
     command: ({ name, labels, isTemplate, files: [file = '-'] }) => {

@@ -4,7 +4,7 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { asTexts } from '../../swarm/snapshot/read-field.ts'
 import { readStackLabel, type Service, stackOf } from '../../swarm/snapshot/service.ts'
-import { type Consequence, effect, remark, toStepLine } from '../consequences/consequence.ts'
+import { type Consequence, effect, toDetailLine, toSummaryLine } from '../consequences/consequence.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 import type { Reminder } from '../sequence.ts'
 import { specOf } from '../service-edit/merge-specs.ts'
@@ -27,14 +27,14 @@ export function explainRotation(
     ...rotation.flatMap(part => explainLookalikes(part, cluster)),
     ...explainContinuation(rotation, services),
     ...rotation.flatMap(part => explainVersion(part, rotation, services)),
-    ...services.flatMap(service => formatStep(rotation, service) ?? []).map(toStepLine),
+    ...services.flatMap(service => formatStep(rotation, service) ?? []).map(toSummaryLine),
     ...rotation.flatMap(({ versions }) =>
       cluster.services.some(({ service }) => findVersionIn(service, versions) !== undefined)
         ? []
-        : toStepLine(`No service uses ${versions.named.name}`),
+        : toSummaryLine(`No service uses ${versions.named.name}`),
     ),
     ...(services.length === 0 ? [] : explainFiles(rotation, services)),
-    remark(
+    toDetailLine(
       `The old version stays for a rollback; :${rotation[0].versions.kind} prune removes it when nothing needs it`,
     ),
   ]
@@ -93,7 +93,7 @@ function explainContinuation(rotation: Rotation, services: readonly RotatedServi
   if (rotation.some(({ isStored }) => !isStored)) return []
   const done = services.filter(({ stage, failsSince }) => stage === 'done' && failsSince !== 'rotation').length
   const names = formatList(rotation.map(nameNewVersion))
-  return [toStepLine(`Continue with ${names}: ${done} of ${formatCount(services.length, 'service')} done`)]
+  return [toSummaryLine(`Continue with ${names}: ${done} of ${formatCount(services.length, 'service')} done`)]
 }
 
 /** A config is compared with the version that the first service loses. */
@@ -105,8 +105,8 @@ function explainVersion(
   const { versions, content, changedLines, isStored } = part
   const name = nameNewVersion(part)
   const creation = isStored
-    ? toStepLine(`${name} has this content already`)
-    : { ...toStepLine(`Create ${name}: ${formatContent(part)}`), recorded: `Create ${name}` }
+    ? toSummaryLine(`${name} has this content already`)
+    : { ...toSummaryLine(`Create ${name}: ${formatContent(part)}`), recorded: `Create ${name}` }
   const replaced = services.flatMap(({ changes }) => changes).find(({ from, to }) => to === name && from !== '')?.from
   return [
     ...(rotation.every(one => one.isStored) ? [] : [creation]),

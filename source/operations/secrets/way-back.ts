@@ -1,7 +1,7 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { isServiceFailing } from '../../swarm/cluster/updates/update-condition.ts'
-import { type Consequence, effect, toStepLine } from '../consequences/consequence.ts'
+import { type Consequence, effect, toSummaryLine } from '../consequences/consequence.ts'
 import type { VersionChange } from '../progress/recorded-values.ts'
 import { warning } from '../risks/risk.ts'
 import type { Sequence, WayBack } from '../sequence.ts'
@@ -35,7 +35,7 @@ export function prepareWayBack({ title, operations, unreached }: WayBack, cluste
     consequences: [
       ...updated.flatMap(({ entry, step: { name, changes }, reason }) =>
         reason === null
-          ? toStepLine(`Return ${name} to ${formatList(changes.map(({ to }) => to))}`)
+          ? toSummaryLine(`Return ${name} to ${formatList(changes.map(({ to }) => to))}`)
           : warning(
               'not-reverted',
               entry,

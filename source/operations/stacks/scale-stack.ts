@@ -6,7 +6,7 @@ import { acceptedOutcome, type Calls, refusedOutcome, type SpecChange } from '..
 import { formatServiceCommand } from '../changes/docker-command.ts'
 import { changeLabels, formatLabelOptions } from '../changes/labels.ts'
 import { updateService } from '../changes/service-operation.ts'
-import { type Consequence, toStepLine } from '../consequences/consequence.ts'
+import { type Consequence, toSummaryLine } from '../consequences/consequence.ts'
 import type { DataEffect } from '../data/data-effect.ts'
 import { AWAITING_READING, failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
 import type { LabelChange, ScaledService } from '../progress/recorded-values.ts'
@@ -79,7 +79,7 @@ export function explainLeftAlone(
     const reason = findReason(entry)
     return reason === '' ? [] : `${dropStackName(entry.service.name, stack)} (${reason})`
   })
-  return names.length === 0 ? [] : [toStepLine(max => `Left alone: ${formatList(names, max)}`)]
+  return names.length === 0 ? [] : [toSummaryLine(max => `Left alone: ${formatList(names, max)}`)]
 }
 
 /** Updates each service, and continues after a refusal. */

@@ -18,7 +18,7 @@ import { formatNodeConstraint } from '../changes/docker-command.ts'
 import { areLabelsSet, changeLabels } from '../changes/labels.ts'
 import { RUNS_COMMAND } from '../commands/follow-services.ts'
 import { explainLostRollback, resumesUpdate } from '../consequences/any-update.ts'
-import { type Consequence, info, remark, toStepLine } from '../consequences/consequence.ts'
+import { type Consequence, info, toDetailLine, toSummaryLine } from '../consequences/consequence.ts'
 import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
@@ -95,15 +95,15 @@ function explainStart(operation: StartStack, cluster: Cluster): readonly Consequ
   const formatRemoval = (max: number): string =>
     `Removes the labels of the stop from ${formatList(names, max)}, without a restart`
   const risks = running.flatMap(entry => explainLostRollback(entry, cluster))
-  if (numbers.length === 0) return [...risks, toStepLine(formatRemoval)]
+  if (numbers.length === 0) return [...risks, toSummaryLine(formatRemoval)]
   return [
     ...risks,
-    toStepLine(max => `Replicas: ${formatList(numbers, max)}`),
+    toSummaryLine(max => `Replicas: ${formatList(numbers, max)}`),
     ...explainTies(operation, cluster),
     ...explainLeftAlone(operation, cluster, findReasonToLeave),
-    ...(names.length === 0 ? [] : [remark(formatRemoval)]),
+    ...(names.length === 0 ? [] : [toDetailLine(formatRemoval)]),
     info(`Scales up ${formatCount(numbers.length, 'service')}`),
-    remark('Afterwards, the rollback of a service stops it again'),
+    toDetailLine('Afterwards, the rollback of a service stops it again'),
   ]
 }
 
@@ -120,7 +120,7 @@ function explainTies(operation: StartStack, cluster: Cluster): readonly Conseque
   })
   return ties.length === 0
     ? []
-    : [toStepLine(max => `To avoid a move, first add the constraint ${formatNames(ties, max)}`)]
+    : [toSummaryLine(max => `To avoid a move, first add the constraint ${formatNames(ties, max)}`)]
 }
 
 function findReasonToLeave(entry: ClusterService): string {

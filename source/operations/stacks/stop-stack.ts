@@ -14,7 +14,7 @@ import {
 import { hasUnfinishedUpdate } from '../../swarm/cluster/updates/update-progress.ts'
 import type { SpecChange } from '../changes/calls.ts'
 import { explainLostRollback } from '../consequences/any-update.ts'
-import { type Consequence, info, toStepLine } from '../consequences/consequence.ts'
+import { type Consequence, info, toSummaryLine } from '../consequences/consequence.ts'
 import { findDataOfService } from '../data/service-data.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { converged, type Progress, type WatchedOperation } from '../progress/progress.ts'
@@ -97,7 +97,7 @@ function explainStop(operation: StopStack, cluster: Cluster): readonly Consequen
       ...explainEarlierStop(entry),
     ]),
     ...explainLeftAlone(operation, cluster, findReasonToLeave),
-    toStepLine('Overwrites the rollback: no service can return to an older version'),
+    toSummaryLine('Overwrites the rollback: no service can return to an older version'),
     info('Keeps the replicas in labels'),
   ]
 }

@@ -8,13 +8,13 @@ import { maskSetting } from '../../swarm/masking/mask-text.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
 import type { StackNetwork, StackService } from '../commands/find-advice.ts'
 
-/** `words`: those after `docker` and its own options. Other commands than a deploy have no services. */
+/** The services in the stack files of a deploy; none for other commands. `words`: those after `docker` and its options. */
 export async function readDeployedServices(
   words: readonly string[],
   environment: NodeJS.ProcessEnv,
 ): Promise<readonly StackService[]> {
   const { stack, paths, files } = await readDeploy(words)
-  // Compose reads it from the working folder, or from that of the first file.
+  // Compose reads `.env` from the working folder, or from that of the first file.
   const hasEnvFile = ['.', dirname(paths[0] ?? '')].some(folder => existsSync(join(folder, '.env')))
   const resources = RESOURCE_SECTIONS.flatMap(section => mergeSection(files, section))
   const listUsedValues = (service: FileEntry): readonly FileValue[] =>
@@ -25,7 +25,9 @@ export async function readDeployedServices(
       .flatMap(({ values }) => values)
   return mergeSection(files, 'services').map(service => ({
     name: `${stack}_${service.name}`,
-    ignoredKeys: service.parts.flatMap(settings => Object.keys(settings).filter(key => IGNORED_KEYS.has(key))),
+    ignoredKeys: service.settingsPerFile.flatMap(settings =>
+      Object.keys(settings).filter(key => IGNORED_KEYS.has(key)),
+    ),
     relativePaths: listUsedNames(service, 'volumes').filter(source => RELATIVE_PATH.test(source)),
     emptyVariables: [...service.values, ...listUsedValues(service)].flatMap(value =>
       findEmptyVariables(value, environment),
@@ -40,9 +42,9 @@ export async function readDeployedServices(
 const RESOURCE_SECTIONS: readonly StackSection[] = ['volumes', 'networks', 'secrets', 'configs']
 
 /** The entries of a section that a service refers to. For volumes, also its paths. */
-function listUsedNames({ parts, values }: FileEntry, section: StackSection): readonly string[] {
+function listUsedNames({ settingsPerFile, values }: FileEntry, section: StackSection): readonly string[] {
   if (section === 'volumes') return values.flatMap(({ path, text }) => (path[0] === section ? text : []))
-  const names = parts.flatMap(({ [section]: uses }) => {
+  const names = settingsPerFile.flatMap(({ [section]: uses }) => {
     if (Array.isArray(uses)) return uses.map(use => asText(isJsonObject(use) ? use.source : use))
     return isJsonObject(uses) ? Object.keys(uses) : []
   })
@@ -57,27 +59,29 @@ export async function readDeployedNetworks(
   const { stack, files } = await readDeploy(words)
   const fill = (text: string): string => fillVariables(text, environment)
   return mergeSection(files, 'networks')
-    .filter(({ parts }) => !parts.some(({ external }) => external))
+    .filter(({ settingsPerFile }) => !settingsPerFile.some(({ external }) => external))
     .map(({ name, values }) => ({
       name: fill(values.find(({ path }) => path.join() === 'name')?.text ?? `${stack}_${name}`),
       options: values.flatMap(({ path: [section = '', ...rest], text }): StackNetwork['options'] => {
         const [key, value] = [rest.at(-1) ?? section, fill(text)]
-        if (section === 'attachable' || section === 'internal')
-          return [[key, String(/^(?:true|y|yes|on)$/i.test(value))]]
+        if (section === 'attachable' || section === 'internal') return [[key, String(YAML_TRUE.test(value))]]
         return section === 'driver' || section === 'driver_opts' || key === 'subnet' ? [[key, value]] : []
       }),
     }))
 }
 
-/** An entry of a section. `parts`: its settings in each file. `values`: those that count in the end. */
+const YAML_TRUE = /^(?:true|y|yes|on)$/i
+
+/** A service, volume, network, secret or config in the stack files. */
 type FileEntry = {
   readonly section: StackSection
   readonly name: string
-  readonly parts: readonly JsonObject[]
+  readonly settingsPerFile: readonly JsonObject[]
+  /** The values after all files are merged. */
   readonly values: readonly FileValue[]
 }
 
-/** A file that is gone or was a pipe is left out. */
+/** Reads the stack's name and its files from the command. A file that is gone or was a pipe is left out. */
 async function readDeploy(
   words: readonly string[],
 ): Promise<{ stack: string; paths: readonly string[]; files: readonly StackFile[] }> {
@@ -87,13 +91,15 @@ async function readDeploy(
   return { stack: positionals.at(-1) ?? '', paths, files: await Promise.all(paths.map(readStackFile)) }
 }
 
-/** A later file replaces the values of an earlier one. */
+/** Merges the entries of one section. A later file replaces the values of an earlier one. */
 function mergeSection(files: readonly StackFile[], section: StackSection): readonly FileEntry[] {
   const entries = files.flatMap(readSection => readSection(section))
   return [...Map.groupBy(entries, ([name]) => name)].map(([name, found]) => {
-    const parts = found.map(([, settings]) => settings)
-    const byPath = new Map(parts.flatMap(part => listValues(part)).map(value => [value.path.join('\0'), value]))
-    return { section, name, parts, values: [...byPath.values()] }
+    const settingsPerFile = found.map(([, settings]) => settings)
+    const byPath = new Map(
+      settingsPerFile.flatMap(settings => listValues(settings)).map(value => [value.path.join('\0'), value]),
+    )
+    return { section, name, settingsPerFile, values: [...byPath.values()] }
   })
 }
 
@@ -122,7 +128,7 @@ function listValues(value: unknown, path: readonly string[] = []): readonly File
   if (typeof value !== 'object' || value === null) return [{ path, text: String(value ?? '') }]
   if (path.length === MAX_DEPTH) return []
   const entries = Array.isArray(value)
-    ? value.map((item, index) => nameItem(item, index, path.at(-1)))
+    ? value.map((item, index) => toKeyedItem(item, index, path.at(-1)))
     : Object.entries(value)
   return entries.flatMap(([key, inner]) => listValues(inner, [...path, key]))
 }
@@ -130,20 +136,27 @@ function listValues(value: unknown, path: readonly string[] = []): readonly File
 /** Ends a structure that an alias has made circular. */
 const MAX_DEPTH = 6
 
-function nameItem(item: unknown, index: number, list: string | undefined): readonly [name: string, value: unknown] {
+/** Gives an item of a list the key by which a later file replaces it: a mount's target, a variable's name, or its index. */
+function toKeyedItem(item: unknown, index: number, list: string | undefined): readonly [key: string, value: unknown] {
   if (list === 'volumes') return readMount(item)
-  const [, name, value] = ((list === 'environment' || list === 'labels') && /^([^=$]+)=(.*)$/s.exec(String(item))) || []
+  const [, name, value] = ((list === 'environment' || list === 'labels') && ASSIGNMENT.exec(String(item))) || []
   return name === undefined ? [String(index), item] : [name, value]
 }
 
+const ASSIGNMENT = /^([^=$]+)=(.*)$/s
+
 function readMount(mount: unknown): readonly [target: string, source: string] {
   if (!isJsonObject(mount)) {
-    const [source = '', target] = String(mount).split(/:(?![^{]*\})/)
+    const [source = '', target] = String(mount).split(COLON_OUTSIDE_VARIABLE)
     return target === undefined ? [source, ''] : [target, source]
   }
   const source = asText(mount.source)
-  return [asText(mount.target), mount.type === 'bind' && /^\w(?!:)/.test(source) ? `./${source}` : source]
+  return [asText(mount.target), mount.type === 'bind' && PATH_WITHOUT_PREFIX.test(source) ? `./${source}` : source]
 }
+
+const COLON_OUTSIDE_VARIABLE = /:(?![^{]*\})/
+/** `data`, but not `/data`, `./data` or `C:\data`. */
+const PATH_WITHOUT_PREFIX = /^\w(?!:)/
 
 /** `$$`, `$NAME`, or a name in braces. Its modifier is a default, as in `:-info`, or makes it required, as in `:?`. */
 const VARIABLE = /\$(?:\$|\{(\w+)([^}]*)\}|([a-z_]\w*))/gi
@@ -163,7 +176,7 @@ function findEmptyVariables({ path, text }: FileValue, environment: NodeJS.Proce
   return [...text.matchAll(VARIABLE)].flatMap(([found, braced, modifier, bare]) => {
     const name = braced ?? bare
     if (name === undefined || modifier || environment[name]) return []
-    const isPublic = /^[A-Z_\d]+$/.test(name) && (found === text || maskSetting(key, text).includes(found))
-    return braced !== undefined || isPublic ? `$${name}` : `a variable in ${key}`
+    const canShowName = /^[A-Z_\d]+$/.test(name) && (found === text || maskSetting(key, text).includes(found))
+    return braced !== undefined || canShowName ? `$${name}` : `a variable in ${key}`
   })
 }

@@ -106,7 +106,7 @@ export const hasRecycledItself = (task: Task): boolean =>
   task.template.isAlwaysRestarted &&
   task.stateAt - task.createdAt >= MIN_WORK_MS + task.template.restartDelayMs &&
   (measureSeenRuntime(task) ?? MIN_SEEN_WORK_MS) >= MIN_SEEN_WORK_MS &&
-  task.sighting.earlier?.state !== 'starting' &&
+  task.seen.earlier?.state !== 'starting' &&
   !hasProbablyFailedHealthCheck(task)
 
 /** From the creation of the task, so a slow start is part of it. */

@@ -12,9 +12,9 @@ import {
   findEnding,
   findStart,
   hasEndedWithEngine,
-  type PlacedTask,
-  placeTask,
   type Surroundings,
+  type TaskInSlot,
+  toTaskInSlot,
 } from './task-times.ts'
 
 /** Dates the tasks of one slot, and keeps their order. Unchanged tasks stay the same objects. */
@@ -22,7 +22,7 @@ export function dateSlot(tasks: readonly Task[], surroundings: Surroundings): re
   const oldestFirst = tasks.length === 1 ? tasks : tasks.toSorted((one, other) => one.createdAt - other.createdAt)
   const changed = new Map<Task, Task>()
   for (const [index, task] of oldestFirst.entries()) {
-    const dated = dateTask(placeTask(surroundings, oldestFirst, index))
+    const dated = dateTask(toTaskInSlot(surroundings, oldestFirst, index))
     if (dated !== task) changed.set(task, dated)
   }
   return changed.size === 0 ? tasks : tasks.map(task => changed.get(task) ?? task)
@@ -63,7 +63,7 @@ export function dateDeletedTasks(
     if (observed.removedAt === null) return observed
     const cached = FINAL_DATES.get(observed)
     if (cached !== undefined) return cached
-    const task = dateTask(placeTask(surroundings, slot, index))
+    const task = dateTask(toTaskInSlot(surroundings, slot, index))
     const dated = task === observed.task ? observed : { ...observed, task }
     if (index < slot.length - MIN_LATER_TASKS) FINAL_DATES.set(observed, dated)
     return dated
@@ -91,13 +91,13 @@ export const affectsTaskTimes = ({ before, after }: ItemChange<Service>): boolea
   before.settings.rollbackConfig.order !== after.settings.rollbackConfig.order
 
 /** A running task gets its earliest possible start. Other tasks get the latest possible time of their state. */
-function dateTask(placed: PlacedTask): Task {
-  const { task } = placed
-  if (task.state === 'running') return withDate(task, findStart(placed, null)?.earliest ?? task.createdAt, null)
-  const ending = findEnding(placed)
+function dateTask(inSlot: TaskInSlot): Task {
+  const { task } = inSlot
+  if (task.state === 'running') return withDate(task, findStart(inSlot, null)?.earliest ?? task.createdAt, null)
+  const ending = findEnding(inSlot)
   if (ending?.isLost) return withDate(task, ending.latest, 'node')
-  const { latest } = ending ?? dateState(placed, task.sighting)
-  return withDate(task, latest, hasEndedWithEngine(placed) ? 'engine' : null)
+  const { latest } = ending ?? dateState(inSlot, task.seen)
+  return withDate(task, latest, hasEndedWithEngine(inSlot) ? 'engine' : null)
 }
 
 const withDate = (task: Task, stateAt: number, lostWith: Task['lostWith']): Task =>

@@ -3,7 +3,7 @@ import { memoize } from '../../basics/memoize.ts'
 import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
-import type { Sighting } from '../snapshot/sighting.ts'
+import type { SeenState } from '../snapshot/seen-state.ts'
 import type { Task } from '../snapshot/task.ts'
 import { isEvicted, isMeantToEnd, mayHaveBeenStopped, mayHaveEndedWithEngine } from './outcome.ts'
 
@@ -32,8 +32,8 @@ export type NodeClock = { readonly minMs: number; readonly maxMs: number; readon
  * Converts the time of a state to the leader's clock. A state begins after the task was created, after the last reading
  * that did not show it, and before the leader stored it. A time outside of that is of no use.
  */
-export function dateSighting(task: Task, sighting: Sighting, clock: NodeClock | null): Bounds {
-  const { at, storedAt, unseenSince, earlier } = sighting
+export function dateSeenState(task: Task, seen: SeenState, clock: NodeClock | null): Bounds {
+  const { at, storedAt, unseenSince, earlier } = seen
   if (storedAt === 0 || at === 0) return exactly(at)
   const earliest = Math.max(task.createdAt, Math.min(unseenSince, storedAt))
   const latest = Math.max(earliest, storedAt)
@@ -43,7 +43,7 @@ export function dateSighting(task: Task, sighting: Sighting, clock: NodeClock | 
   const floor = Math.max(task.createdAt, earliest - (isClockKnown ? MAX_REPORT_DELAY_MS : 0))
   const clamp = (time: number) => Math.min(latest, Math.max(floor, time))
   const isPossible = (from: number, to: number) => to >= floor - SLACK_MS && from <= latest + SLACK_MS
-  if (clock !== null && isDatedByNode(task, sighting) && isPossible(at - clock.maxMs, at - clock.minMs))
+  if (clock !== null && isDatedByNode(task, seen) && isPossible(at - clock.maxMs, at - clock.minMs))
     return { earliest: clamp(at - clock.maxMs), latest: clamp(at - clock.minMs) }
   return isPossible(at, at) ? exactly(at) : { earliest, latest }
 }
@@ -53,7 +53,7 @@ export function dateSighting(task: Task, sighting: Sighting, clock: NodeClock | 
  * before the end shows a wrong clock. `null` if the time is impossible, because the clock was set in between.
  */
 export function dateReportedEnd(task: Task): number | null {
-  const { at, storedAt, earlier } = task.sighting
+  const { at, storedAt, earlier } = task.seen
   const clock = earlier && measureClock(task, earlier)
   const endedAt = at - (clock !== null && isWrong(clock) ? clock.minMs : 0)
   const isPossible = at >= (earlier?.at ?? 0) - SLACK_MS && endedAt <= storedAt + SLACK_MS
@@ -61,7 +61,7 @@ export function dateReportedEnd(task: Task): number | null {
 }
 
 /** The managers date a task until its node has accepted it, and when they take it from the node. */
-const isDatedByNode = (task: Task, { state, storedAt }: Sighting): boolean =>
+const isDatedByNode = (task: Task, { state, storedAt }: SeenState): boolean =>
   storedAt !== 0 &&
   stateRank(state) > stateRank('assigned') &&
   state !== 'orphaned' &&
@@ -88,18 +88,18 @@ export const findNodeClock = memoize((tasks: readonly Task[]): NodeClock | null 
 
 const MAX_CLOCK_ERROR_MS = 10_000
 
-function measureClock(task: Task, sighting: Sighting = task.sighting): NodeClock | null {
+function measureClock(task: Task, seen: SeenState = task.seen): NodeClock | null {
   const { createdAt, nodeId } = task
-  if (nodeId === '' || sighting.at === 0 || createdAt === 0 || !isDatedByNode(task, sighting)) return null
-  return { minMs: sighting.at - sighting.storedAt, maxMs: sighting.at - createdAt, provenAt: createdAt }
+  if (nodeId === '' || seen.at === 0 || createdAt === 0 || !isDatedByNode(task, seen)) return null
+  return { minMs: seen.at - seen.storedAt, maxMs: seen.at - createdAt, provenAt: createdAt }
 }
 
 const isWrong = (clock: NodeClock | null): boolean =>
   clock !== null && (clock.minMs > SLACK_MS || clock.maxMs < -SLACK_MS)
 
 /**
- * The IDs of the tasks that got the time of their first sighting in the same instant, when their node reconnected or restarted. Tasks of one
- * age start and end together by chance, but not hours after their creation.
+ * The IDs of the tasks whose first seen state got its time in the same instant, when their node reconnected or restarted.
+ * Tasks of one age start and end together by chance, but not hours after their creation.
  */
 function findDatedTogether(
   tasks: readonly Task[],
@@ -108,7 +108,7 @@ function findDatedTogether(
 ): ReadonlySet<string> {
   const byTime = tasks
     .flatMap(task => {
-      const first = findFirstSighting(task.sighting)
+      const first = findFirstState(task.seen)
       const at = first.at - clockMs
       const isSuspect = isWanted(first.state) && at - task.createdAt > SHORT_LIFE_MS && isDatedByNode(task, first)
       return isSuspect ? [{ id: task.id, createdAt: task.createdAt, at, hasEnded: isTerminal(first.state) }] : []
@@ -129,14 +129,13 @@ function findDatedTogether(
  * `node`: `undefined` if it was removed.
  */
 export function isCompletionTimeUnknown(task: Task, node: Node | undefined): boolean {
-  const { state, desired, template, sighting, createdAt, stateAt } = task
+  const { state, desired, template, seen, createdAt, stateAt } = task
   const isLastRun = state === 'complete' && (desired === 'complete' || !template.isAlwaysRestarted)
-  if (!isLastRun || sighting.earlier !== null || stateAt - createdAt <= SHORT_LIFE_MS) return false
+  if (!isLastRun || seen.earlier !== null || stateAt - createdAt <= SHORT_LIFE_MS) return false
   return node === undefined || node.updatedAt >= stateAt - SHORT_LIFE_MS
 }
 
-const findFirstSighting = (sighting: Sighting): Sighting =>
-  sighting.earlier === null ? sighting : findFirstSighting(sighting.earlier)
+const findFirstState = (seen: SeenState): SeenState => (seen.earlier === null ? seen : findFirstState(seen.earlier))
 
 const SHORT_LIFE_MS = 30_000
 const LONG_WAIT_MS = HOUR_MS
@@ -162,11 +161,11 @@ export const findEndedTogether = memoize((tasks: readonly Task[]): ReadonlySet<s
   const isSuspect = (task: Task): boolean =>
     mayHaveEndedWithEngine(task) || (mayHaveBeenStopped(task) && !isMeantToEnd(task))
   const suspects = tasks
-    .filter(task => isSuspect(task) && task.sighting.storedAt - task.createdAt > SHORT_LIFE_MS)
-    .sort((one, other) => one.sighting.at - other.sighting.at)
+    .filter(task => isSuspect(task) && task.seen.storedAt - task.createdAt > SHORT_LIFE_MS)
+    .sort((one, other) => one.seen.at - other.seen.at)
   const groups: Task[][] = []
   for (const [index, task] of suspects.entries()) {
-    const gapMs = task.sighting.at - (suspects[index - 1]?.sighting.at ?? Number.NEGATIVE_INFINITY)
+    const gapMs = task.seen.at - (suspects[index - 1]?.seen.at ?? Number.NEGATIVE_INFINITY)
     if (gapMs <= MAX_END_GAP_MS) groups.at(-1)?.push(task)
     else groups.push([task])
   }
@@ -177,8 +176,8 @@ export const findEndedTogether = memoize((tasks: readonly Task[]): ReadonlySet<s
 })
 
 /** Whether a task that still runs on the node is clearly older than the end of this one. Its engine did not stop then. */
-export const hasSurvivor = ({ sighting }: Task, tasksOnNode: readonly Task[]): boolean =>
-  findOldestRunning(tasksOnNode) < sighting.storedAt - SHORT_LIFE_MS
+export const hasSurvivor = ({ seen }: Task, tasksOnNode: readonly Task[]): boolean =>
+  findOldestRunning(tasksOnNode) < seen.storedAt - SHORT_LIFE_MS
 
 const findOldestRunning = memoize((tasks: readonly Task[]): number =>
   tasks.reduce(

@@ -1,23 +1,23 @@
 import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
 import { decideActivity, type TaskActivity } from '../rules/task-activity.ts'
 import { isLive, isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
-import { listSightings, type Sighting } from '../snapshot/sighting.ts'
+import { listSeenStates, type SeenState } from '../snapshot/seen-state.ts'
 import type { Task } from '../snapshot/task.ts'
 import { type Bounds, SLACK_MS } from './node-times.ts'
 import { mayHaveEndedWithEngine } from './outcome.ts'
 import {
   dateState,
   findEnding,
-  findRelease,
+  findShutdownRequest,
   findStart,
   findStartPermit,
   findStop,
   findSuccessor,
   MISSED_HEARTBEATS_MS,
-  type PlacedTask,
-  placeTask,
   type Surroundings,
   type TaskEnding,
+  type TaskInSlot,
+  toTaskInSlot,
 } from './task-times.ts'
 
 /** A task with the facts about it that only a watcher has. Times are by the swarm's clock, in milliseconds since 1970. */
@@ -67,7 +67,7 @@ export function findLives(
 ): readonly TaskLife[] {
   const oldestFirst = tasks.toSorted((one, other) => one.task.createdAt - other.task.createdAt)
   const slot = oldestFirst.map(({ task }) => task)
-  const lives = oldestFirst.map((observed, index) => findLifeOnce(observed, placeTask(surroundings, slot, index)))
+  const lives = oldestFirst.map((observed, index) => findCachedLife(observed, toTaskInSlot(surroundings, slot, index)))
   const last = lives.reduce((one, other) => (other.endsAt >= (one?.endsAt ?? 0) ? other : one), lives[0])
   let before: Task | null = null
   return lives.map((life, index) => {
@@ -78,7 +78,7 @@ export function findLives(
     const aliveAt = Math.min(lostAt ?? ending?.earliest ?? NEVER, endsAt, silentAt)
     const unknown = gaps.filter(({ to }) => aliveAt <= to + SLACK_MS)
     if (ending !== null && silentAt < endsAt) unknown.push({ from: silentAt, to: endsAt })
-    const phases = unknown.reduce(hideGap, life.phases)
+    const phases = unknown.reduce(markUnknown, life.phases)
     const result = {
       task,
       removedAt,
@@ -98,43 +98,44 @@ export function findLives(
   })
 }
 
+/** The part of a life that depends neither on the gaps nor on the lives of other tasks. */
 type OwnLife = Omit<TaskLife, keyof ObservedTask | 'before' | 'isLast'>
 
 /**
  * Caches the lives of deleted tasks in a long list. A short list stores none, because a life takes as much memory as its
  * task. The lives near its ends are not final: newer tasks may still change, and older ones may be missing.
  */
-function findLifeOnce(observed: ObservedTask, placed: PlacedTask): OwnLife {
-  const { task, slot, index } = placed
+function findCachedLife(observed: ObservedTask, inSlot: TaskInSlot): OwnLife {
+  const { task, slot, index } = inSlot
   const isInner = index >= MIN_EARLIER_TASKS && index < slot.length - MIN_LATER_TASKS
   const isSettled = observed.removedAt !== null && slot.length >= MIN_CACHED_LIST && isInner
-  const life = (isSettled ? SETTLED_LIVES.get(task.sighting) : undefined) ?? findLife(observed, placed)
-  if (isSettled) SETTLED_LIVES.set(task.sighting, life)
+  const life = (isSettled ? SETTLED_LIVES.get(task.seen) : undefined) ?? findLife(observed, inSlot)
+  if (isSettled) SETTLED_LIVES.set(task.seen, life)
   return life
 }
 
-const SETTLED_LIVES = new WeakMap<Sighting, OwnLife>()
+const SETTLED_LIVES = new WeakMap<SeenState, OwnLife>()
 const MIN_CACHED_LIST = 40
 const MIN_EARLIER_TASKS = 3
 const MIN_LATER_TASKS = 10
 
-function findLife(observed: ObservedTask, placed: PlacedTask): OwnLife {
+function findLife(observed: ObservedTask, inSlot: TaskInSlot): OwnLife {
   const { task, removedAt } = observed
-  const ending = doubtLateStop(placed, findEnding(placed))
-  const start = findStart(placed, ending)
-  const lostAt = findLoss(observed, placed, ending)
-  const lastAt = lostAt === null ? ending?.latest : findEndOfLoss(placed)
+  const ending = widenLateStop(inSlot, findEnding(inSlot))
+  const start = findStart(inSlot, ending)
+  const lostAt = findLoss(observed, inSlot, ending)
+  const lastAt = lostAt === null ? ending?.latest : findEndOfLoss(inSlot)
   const endsAt = Math.min(lastAt ?? NEVER, removedAt ?? NEVER)
-  const steps: Step[] = [...listStartupSteps(placed)]
+  const steps: Step[] = [...listStartupSteps(inSlot)]
   if (start !== null) steps.push({ doing: 'unknown', at: start.earliest }, { doing: 'running', at: start.latest })
-  const stoppedAt = start === null ? null : findStop(placed, ending)
+  const stoppedAt = start === null ? null : findStop(inSlot, ending)
   if (stoppedAt !== null) steps.push({ doing: 'stopping', at: Math.max(stoppedAt, start?.earliest ?? 0) })
   if (lostAt !== null) steps.push({ doing: 'lost', at: lostAt })
   else if (start !== null && ending !== null && ending.latest - ending.earliest > SLACK_MS)
-    steps.push({ doing: 'unknown', at: Math.max(start.earliest, ending.earliest, task.sighting.unseenSince) })
-  const states = listSightings(task.sighting).map(sighting => {
-    const { state } = sighting
-    const time = isTerminal(state) ? ending : state === 'running' ? start : dateState(placed, sighting)
+    steps.push({ doing: 'unknown', at: Math.max(start.earliest, ending.earliest, task.seen.unseenSince) })
+  const states = listSeenStates(task.seen).map(seen => {
+    const { state } = seen
+    const time = isTerminal(state) ? ending : state === 'running' ? start : dateState(inSlot, seen)
     const isKnown = time !== null && isExact(time) && !(isTerminal(state) && lostAt !== null)
     return { state, at: isKnown ? time.latest : null }
   })
@@ -145,23 +146,24 @@ const NEVER = Number.POSITIVE_INFINITY
 
 const isExact = ({ earliest, latest }: Bounds): boolean => latest - earliest <= SLACK_MS
 
+/** The time from which a task did something else. */
 type Step = { readonly doing: Activity; readonly at: number }
 
-/** The steps before a task runs. If none was seen, the task waited for Swarm's permit, and then started. */
-function listStartupSteps(placed: PlacedTask): readonly Step[] {
-  const { task } = placed
-  const seen = listSightings(task.sighting).filter(({ state }) => stateRank(state) < stateRank('running'))
-  const steps = seen.map((sighting): Step => {
+/** The steps before a task runs. If none was seen, the task waited until Swarm let it start. */
+function listStartupSteps(inSlot: TaskInSlot): readonly Step[] {
+  const { task } = inSlot
+  const startup = listSeenStates(task.seen).filter(({ state }) => stateRank(state) < stateRank('running'))
+  const steps = startup.map((seen): Step => {
     // A task stays Ready only while that is its desired state.
-    const waits = decideActivity({ state: sighting.state, desired: 'ready' }, false) === 'waiting'
-    return { doing: waits ? 'waiting' : 'starting', at: dateState(placed, sighting).latest }
+    const waits = decideActivity({ state: seen.state, desired: 'ready' }, false) === 'waiting'
+    return { doing: waits ? 'waiting' : 'starting', at: dateState(inSlot, seen).latest }
   })
   const [first] = steps
-  if (first !== undefined && seen[0]?.state !== 'starting') return [{ ...first, at: task.createdAt }, ...steps]
+  if (first !== undefined && startup[0]?.state !== 'starting') return [{ ...first, at: task.createdAt }, ...steps]
   const waiting = { doing: 'waiting', at: task.createdAt } as const
   return task.nodeId === ''
     ? [waiting]
-    : [waiting, { doing: 'starting', at: findStartPermit(placed).earliest }, ...steps]
+    : [waiting, { doing: 'starting', at: findStartPermit(inSlot).earliest }, ...steps]
 }
 
 /** A later step takes precedence: it ends all earlier ones. */
@@ -179,58 +181,61 @@ function toPhases(steps: readonly Step[], createdAt: number, endsAt: number): re
   return phases
 }
 
-/** A node is lost before Swarm notices it, but not before its last report. */
-function findLoss({ nodeLostAt }: ObservedTask, placed: PlacedTask, ending: TaskEnding | null): number | null {
-  const { task } = placed
-  const inferredAt = findLossOfNeighbours(placed) ?? (ending?.isLost ? ending.latest : null)
+/** When a task was lost with its node: before Swarm noticed it, but not before the task's last report. */
+function findLoss({ nodeLostAt }: ObservedTask, inSlot: TaskInSlot, ending: TaskEnding | null): number | null {
+  const { task } = inSlot
+  const inferredAt = inferLossFromNode(inSlot) ?? (ending?.isLost ? ending.latest : null)
   if (nodeLostAt === null && inferredAt === null) return null
-  const last = isTerminal(task.state) ? task.sighting.earlier : task.sighting
-  const reportedAt = last === null ? task.createdAt : dateState(placed, last).latest
-  const releasedAt = isLive(task.desired) ? null : findRelease(placed)
-  const noticedAt = Math.min(nodeLostAt || NEVER, inferredAt ?? NEVER, releasedAt ?? NEVER)
+  const last = isTerminal(task.state) ? task.seen.earlier : task.seen
+  const reportedAt = last === null ? task.createdAt : dateState(inSlot, last).latest
+  const requestedAt = isLive(task.desired) ? null : findShutdownRequest(inSlot)
+  const noticedAt = Math.min(nodeLostAt || NEVER, inferredAt ?? NEVER, requestedAt ?? NEVER)
   return noticedAt === NEVER ? reportedAt : Math.max(reportedAt, noticedAt - MISSED_HEARTBEATS_MS)
 }
 
 /**
- * Swarm does not replace the task of a global service while its node is down, nor one whose successor is starting. The
- * node reports it together with tasks that Swarm has replaced, and their times show when the node was lost.
+ * Takes the time of a loss from the replaced tasks that the node reported together with this one. Swarm does not
+ * replace the task of a global service while its node is down, nor one whose successor is starting.
  */
-function findLossOfNeighbours(placed: PlacedTask): number | null {
-  if (!mayHaveEndedWithEngine(placed.task)) return null
-  const lost = listLateNeighbours(placed).filter(({ exitCode }) => exitCode === EXIT_UNKNOWN)
+function inferLossFromNode(inSlot: TaskInSlot): number | null {
+  if (!mayHaveEndedWithEngine(inSlot.task)) return null
+  const lost = listReportedLate(inSlot).filter(({ exitCode }) => exitCode === EXIT_UNKNOWN)
   return lost.length === 0 ? null : lost.reduce((first, { stateAt }) => Math.min(first, stateAt), NEVER)
 }
 
-/** The stop of a global task has no successor that dates it. It is unknown if the node reported it with older ends. */
-function doubtLateStop(placed: PlacedTask, ending: TaskEnding | null): TaskEnding | null {
-  const { task, service } = placed
+/** Makes the time of a global task's stop unknown if the node reported it with older ends. No successor dates it. */
+function widenLateStop(inSlot: TaskInSlot, ending: TaskEnding | null): TaskEnding | null {
+  const { task, service } = inSlot
   if (ending === null || !isExact(ending) || task.state !== 'shutdown' || service.mode.kind !== 'global') return ending
-  const isLate = listLateNeighbours(placed).some(({ state }) => isTerminal(state))
+  const isLate = listReportedLate(inSlot).some(({ state }) => isTerminal(state))
   return isLate ? { ...ending, earliest: task.createdAt } : ending
 }
 
-/** The tasks that a node reported together with an unwatched end, although their states had begun earlier. */
-function listLateNeighbours({ task, tasksByNode }: PlacedTask): readonly Task[] {
-  const { at, earlier } = task.sighting
+/** The tasks that the node reported together with the unwatched end of this one, although their states began earlier. */
+function listReportedLate({ task, tasksByNode }: TaskInSlot): readonly Task[] {
+  const { at, earlier } = task.seen
   if (earlier !== null) return []
   return (tasksByNode.get(task.nodeId) ?? []).filter(
     other =>
-      Math.abs(other.sighting.at - at) <= SLACK_MS &&
+      Math.abs(other.seen.at - at) <= SLACK_MS &&
       other.stateAt > task.createdAt &&
       other.stateAt < task.stateAt - SLACK_MS,
   )
 }
 
 /** A lost task has its slot until another task takes it, or until the node is back. */
-function findEndOfLoss(placed: PlacedTask): number {
-  const { task } = placed
+function findEndOfLoss(inSlot: TaskInSlot): number {
+  const { task } = inSlot
   const isReported = isTerminal(task.state) && task.state !== 'orphaned'
-  const reportedAt = isReported ? dateState(placed, task.sighting).latest : NEVER
-  const successor = isLive(task.desired) ? null : findSuccessor(placed)
-  return Math.min(reportedAt, successor === null ? NEVER : Math.max(successor.createdAt, findRelease(placed) ?? 0))
+  const reportedAt = isReported ? dateState(inSlot, task.seen).latest : NEVER
+  const successor = isLive(task.desired) ? null : findSuccessor(inSlot)
+  return Math.min(
+    reportedAt,
+    successor === null ? NEVER : Math.max(successor.createdAt, findShutdownRequest(inSlot) ?? 0),
+  )
 }
 
-function hideGap(phases: readonly TaskPhase[], gap: Period): readonly TaskPhase[] {
+function markUnknown(phases: readonly TaskPhase[], gap: Period): readonly TaskPhase[] {
   if (gap.to <= (phases[0]?.from ?? NEVER) || gap.from >= (phases.at(-1)?.to ?? 0)) return phases
   return phases.flatMap((phase): readonly TaskPhase[] => {
     const [from, to] = [Math.max(phase.from, gap.from), Math.min(phase.to, gap.to)]
@@ -242,9 +247,9 @@ function hideGap(phases: readonly TaskPhase[], gap: Period): readonly TaskPhase[
 
 /** When a task was lost with its node; `null` if it was not. A node that is removed may have reported until then. */
 export function findLossTime(observed: ObservedTask, service: Surroundings['service']): number | null {
-  const { state, sighting, lostWith } = observed.task
+  const { state, seen, lostWith } = observed.task
   if (observed.nodeLostAt === null && lostWith !== 'node') return null
-  if (state === 'orphaned' && sighting.releasedAt === null) return null
+  if (state === 'orphaned' && seen.shutdownRequestedAt === null) return null
   return findLives([observed], { service, tasksOfService: [], tasksByNode: new Map() })[0]?.lostAt ?? null
 }
 
@@ -264,8 +269,8 @@ export function measureRuntime({ start, ending, lostAt }: TaskLife): Runtime | n
 
 /** The runtime of a task whose start and end were both seen. It needs no other facts. */
 export function measureSeenRuntime(task: Task): number | null {
-  const { earlier, releasedAt, at } = task.sighting
-  const isSeen = earlier?.state === 'running' && !earlier.isDatedAgain && releasedAt === null
+  const { earlier, shutdownRequestedAt, at } = task.seen
+  const isSeen = earlier?.state === 'running' && !earlier.isDatedAgain && shutdownRequestedAt === null
   const isOwnEnd = task.state !== 'rejected' && task.state !== 'orphaned' && task.lostWith !== 'node'
   // Both times are by the same clock.
   return isSeen && isOwnEnd ? Math.max(0, at - earlier.at) : null
@@ -275,8 +280,8 @@ export function measureSeenRuntime(task: Task): number | null {
  * How long the container of a running task took to start, with its health check, and without the wait for a node or an
  * image. `null` if swarmtop has not watched the start. For a start between two readings, `leastMs` is 0.
  */
-export function measureSeenStart({ sighting }: Task): { readonly leastMs: number; readonly mostMs: number } | null {
-  const { state, at, storedAt, unseenSince, isDatedAgain, earlier } = sighting
+export function measureSeenStart({ seen }: Task): { readonly leastMs: number; readonly mostMs: number } | null {
+  const { state, at, storedAt, unseenSince, isDatedAgain, earlier } = seen
   if (state !== 'running' || earlier === null || isDatedAgain) return null
   if (earlier.state === 'starting') {
     // Both times are by the node's clock.

@@ -62,7 +62,7 @@ export type Snapshot = {
  * Converts the answers of an engine to a snapshot. All defaults of optional fields are set here. Never throws, even if
  * the answers are invalid: a field of the wrong type gets its default, and objects without an ID or with a duplicate ID
  * are left out. Objects that are identical to those in the reading of `previous` are not converted again.
- * Tasks keep the sightings of `previous`. If that is not the reading before this one, `recall` has to supply them.
+ * Tasks keep the seen states of `previous`. If that is not the reading before this one, `recall` has to supply them.
  */
 export const readSnapshot = (reading: ApiReading, previous?: Snapshot, recall?: (task: Task) => Task): Snapshot =>
   runToEnd(readSnapshotInSteps(reading, previous, recall))

@@ -6,9 +6,9 @@ import { isTerminal, TASK_STATES, type TaskState } from '../rules/task-states.ts
 import type { ContainerEnd } from './container-end.ts'
 import { type Resources, readGenericResources, readResources } from './node.ts'
 import { asCount, asList, asMessage, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
+import { addSeenState, readSeenState, type SeenState } from './seen-state.ts'
 import { type Port, readPorts, type ServiceMode } from './service.ts'
 import { readLogDriver, type ServiceSettings } from './service-settings.ts'
-import { addSighting, readSighting, type Sighting } from './sighting.ts'
 import { readTaskTemplate, type TaskTemplate } from './task-template.ts'
 
 /** A task of the swarm. Swarm never restarts or moves a task: a new task replaces it in its slot. */
@@ -32,7 +32,7 @@ export type Task = {
   readonly isRestarted?: true
   /** Only the page of a slot reads it from the node, and adds it. */
   readonly containerEnd?: ContainerEnd
-  readonly sighting: Sighting
+  readonly seen: SeenState
   readonly template: TaskTemplate
   readonly message: string
   readonly error: string
@@ -74,7 +74,7 @@ export function readTask(raw: ApiTask): Task {
   const container = asObject(status.ContainerStatus)
   const state = asOneOf(status.State, TASK_STATES)
   const desired = asOneOf(task.DesiredState, TASK_STATES)
-  const sighting = readSighting(task, state, desired)
+  const seen = readSeenState(task, state, desired)
   const reservations = asObject(asObject(spec.Resources).Reservations)
   return {
     id: asText(task.ID),
@@ -83,9 +83,9 @@ export function readTask(raw: ApiTask): Task {
     nodeId: asText(task.NodeID),
     state,
     desired,
-    stateAt: sighting.at,
+    stateAt: seen.at,
     lostWith: null,
-    sighting,
+    seen,
     template: readTaskTemplate(task.Spec),
     message: asMessage(status.Message),
     error: asMessage(status.Err),
@@ -104,20 +104,20 @@ export function readTask(raw: ApiTask): Task {
     networkDrivers: readNetworkDrivers(task.NetworksAttachments),
     volumes: task.Volumes ? readTaskVolumes(task) : NONE,
     createdAt: parseTime(asText(task.CreatedAt)),
-    updatedAt: sighting.storedAt,
+    updatedAt: seen.storedAt,
   }
 }
 
-/** Replaces the sighting of a task, for example by one that includes earlier readings. */
-export const withSighting = (task: Task, sighting: Sighting): Task =>
-  sighting === task.sighting ? task : { ...task, sighting, stateAt: sighting.at }
+/** Replaces the seen state of a task, for example by one that includes earlier readings. */
+export const withSeenState = (task: Task, seen: SeenState): Task =>
+  seen === task.seen ? task : { ...task, seen, stateAt: seen.at }
 
 /**
- * The next version of a task, with the sightings of the last one. They are of no use if all its times have moved.
+ * The next version of a task, with the seen states of the last one. They are of no use if all its times have moved.
  * `lastReadAt`: the time of the reading that had `last`.
  */
 export const followTask = (last: Task, next: Task, lastReadAt: number): Task =>
-  last.createdAt !== next.createdAt ? next : withSighting(next, addSighting(last.sighting, next.sighting, lastReadAt))
+  last.createdAt !== next.createdAt ? next : withSeenState(next, addSeenState(last.seen, next.seen, lastReadAt))
 
 /** Local networks of the node, such as `host`, have no address here and are left out. */
 function readNetworkIds(raw: ApiTask['NetworksAttachments']): readonly string[] {

@@ -61,7 +61,7 @@ describe('the task history', () => {
     app.readNext(withTasks([]))
     assert.deepEqual(listKnownTasks(app), ['t (gone)'])
     assert.deepEqual(steps(), ['preparing', 'running', 'failed'])
-    assert.equal(app.state.swarm.taskHistory.sightings.size, 0)
+    assert.equal(app.state.swarm.taskHistory.seenStates.size, 0)
   })
 
   test('dates a state by its first report', () => {
@@ -69,7 +69,7 @@ describe('the task history', () => {
     const app = appWith(withTasks([runs(30 * MINUTE_MS)])).readNext(withTasks([runs(MINUTE_MS)]))
     app.readNext(withTasks([runs(SECOND_MS)]))
     assert.equal(app.state.swarm.reading?.cluster.snapshot.tasks[0]?.stateAt, NOW - 30 * MINUTE_MS)
-    assert.equal(app.state.swarm.taskHistory.sightings.get(serviceIdOf('api'))?.get('t')?.at, NOW - 30 * MINUTE_MS)
+    assert.equal(app.state.swarm.taskHistory.seenStates.get(serviceIdOf('api'))?.get('t')?.at, NOW - 30 * MINUTE_MS)
   })
 
   test('drops a deleted task that Swarm lists again', () => {
@@ -171,7 +171,7 @@ test('the task history is limited, has the right count, and has no duplicates or
       assert.equal(history.taskCount, ids.length)
       assert.equal(new Set(ids).size, ids.length)
       assert.ok(ids.every(id => !present.has(id)))
-      assert.ok([...history.sightings.values()].every(ofTasks => [...ofTasks.keys()].every(id => present.has(id))))
+      assert.ok([...history.seenStates.values()].every(ofTasks => [...ofTasks.keys()].every(id => present.has(id))))
     }),
     seeded(),
   )

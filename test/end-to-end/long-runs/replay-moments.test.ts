@@ -156,7 +156,7 @@ function stood(state: State) {
       roundTripMs: reading.roundTripMs,
       host: settings.hosts[reading.host],
     },
-    ...{ sightings: statusTimes, journal, history: taskHistory, trends },
+    ...{ seenStates: statusTimes, journal, history: taskHistory, trends },
     link: polling.link,
     read: readAtOf(resources),
   }
@@ -181,7 +181,7 @@ function wasKnown({
       roundTripMs: reading.roundTripMs,
       host: reading.host,
     },
-    ...{ sightings: statusTimes, journal, history: taskHistory, trends, link },
+    ...{ seenStates: statusTimes, journal, history: taskHistory, trends, link },
     read: readAtOf(resources),
   }
 }
@@ -268,7 +268,7 @@ describe('every moment is as the dashboard had it', () => {
     for (const kind of TO_HAPPEN) assert.ok(kinds.has(kind), `${kind} is not among ${[...kinds]}`)
     const links = new Set<string>(all.map(({ swarm: { polling } }) => polling.link.kind))
     assert.deepEqual([...links].toSorted(), ['failed', 'late', 'live', 'no-leader'])
-    assert.ok(all.some(({ swarm: { taskHistory } }) => taskHistory.taskCount > 0 && taskHistory.sightings.size > 0))
+    assert.ok(all.some(({ swarm: { taskHistory } }) => taskHistory.taskCount > 0 && taskHistory.seenStates.size > 0))
     assert.ok(all.some(({ swarm: { trends } }) => trends.some(({ failures }) => failures > 0)))
   })
 
@@ -316,10 +316,10 @@ describe('every moment is as the dashboard had it', () => {
   })
 })
 
-/** The first sightings of tasks may have been in a dropped segment. */
+/** The first seen states of tasks may have been in a dropped segment. */
 const withoutPast = ({ tasks, reportedTasks: _, ...snapshot }: Snapshot) => ({
   ...snapshot,
-  tasks: tasks.map(({ sighting: _, stateAt: __, ...task }) => task),
+  tasks: tasks.map(({ seen: _, stateAt: __, ...task }) => task),
 })
 
 const TO_HAPPEN = [

@@ -225,7 +225,9 @@ test('a start on another node shows the constraint first, and is a problem until
   const question = askWithPlan(swarm, start)
   assert.deepEqual(listLines(question), ['red proxy: port 443 moves from node1 to node2'])
   assert.ok(
-    question.consequences.some(({ text, isSetting }) => isSetting && text.includes('node.hostname==node1 to broker')),
+    question.consequences.some(
+      ({ text, isSummaryLine }) => isSummaryLine && text.includes('node.hostname==node1 to broker'),
+    ),
   )
   perform(start)
   const { severity, text } = findAdvice(swarm, 'data-left')

@@ -20,6 +20,6 @@ for (const [what, oldTask, latestTask, expected] of [
       services: [apiService({ name: 'api', image: 'api:2', updateOrder: 'start-first', updatedAgoMs: 3 * MINUTE_MS })],
       tasks: [oldTask, crash(60), crash(30), latestTask],
     })
-    const finished = toFinishedService(serviceNamed(after, 'api'), { before, after, isExcused: true })
+    const finished = toFinishedService(serviceNamed(after, 'api'), { before, after, wasBroken: true })
     assert.deepEqual(findStepFailure({ ...finished, finishedAt: NOW - 3 * MINUTE_MS }, after), expected)
   })

@@ -10,7 +10,7 @@ import { findBrokenObjects } from '../../../source/swarm/doctor/broken-objects.t
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
 import { type ProcessedReading, processReading } from '../../../source/swarm/process-reading.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
-import { type Task, withSighting } from '../../../source/swarm/snapshot/task.ts'
+import { type Task, withSeenState } from '../../../source/swarm/snapshot/task.ts'
 import { apiManager, apiNode, apiReading, apiService, apiTask, timeAgo } from '../../helpers/builders/api.ts'
 import { seeded } from '../../helpers/properties.ts'
 
@@ -119,9 +119,9 @@ test('the earlier cluster does not affect the result', async () => {
       for (const overrides of changes) {
         reading = { ...reading, ...overrides }
         const { cluster }: ProcessedReading = runToEnd(processReading(reading, { previous }))
-        // Only the sightings of tasks come from earlier readings.
+        // Only the seen states of tasks come from earlier readings.
         const recall = (task: Task) =>
-          withSighting(task, cluster.snapshot.tasks.find(({ id }) => id === task.id)?.sighting ?? task.sighting)
+          withSeenState(task, cluster.snapshot.tasks.find(({ id }) => id === task.id)?.seen ?? task.seen)
         assert.deepEqual(
           listResults(cluster),
           listResults(buildCluster(readSnapshot(structuredClone(reading), undefined, recall))),

@@ -74,10 +74,10 @@ function createJudge(played: Played, listed: readonly Task[], hasWatched: boolea
     return near(cell).every(runsOn) && !(hasWatched && isUnreported)
   }
 
-  /** A task was started and released between two readings. The release overwrites the time of the start. */
+  /** A task was started and told to stop between two readings. That overwrites the time of the start. */
   function isStoppedAtStart({ at, life }: Cell): boolean {
-    const { wasStartRead, startedAt, releasedAt } = findTimes(life.task.id)
-    return !wasStartRead && [startedAt, releasedAt].every(time => Math.abs(Math.floor(time) - at) <= 1)
+    const { wasStartRead, startedAt, shutdownRequestedAt } = findTimes(life.task.id)
+    return !wasStartRead && [startedAt, shutdownRequestedAt].every(time => Math.abs(Math.floor(time) - at) <= 1)
   }
 
   /**
@@ -95,19 +95,21 @@ function createJudge(played: Played, listed: readonly Task[], hasWatched: boolea
 
   /**
    * A latecomer can't date an end that a wrong clock dated, or that the node reported after it was silent. With
-   * start-first, only the start of the next task shows when Swarm released this one.
+   * start-first, only the start of the next task shows when Swarm told this one to stop.
    */
   function isEndUnknown(cell: Cell): boolean {
-    const { hasEnded, clockS, createdAt, releasedAt, reportStoredAt } = findTimes(cell.life.task.id)
+    const { hasEnded, clockS, createdAt, shutdownRequestedAt, reportStoredAt } = findTimes(cell.life.task.id)
     if (!hasEnded) return false
     if (clockS !== 0 || between(cell.at - TOLERANCE_S, Math.ceil(reportStoredAt)).some(isSilent(cell))) return true
-    const overlaps = (next: TrueTimes) => next.createdAt > createdAt && next.permittedAt < releasedAt
-    const hidesRelease = (next: TrueTimes) =>
+    const overlaps = (next: TrueTimes) => next.createdAt > createdAt && next.permittedAt < shutdownRequestedAt
+    const hidesRequest = (next: TrueTimes) =>
       overlaps(next) && !next.wasStartRead && cell.at >= next.createdAt - HEARTBEATS_S
     // After a short drain, the next task of a global service appears as this one ends, like after a restart of the engine.
     const looksLikeRestart = (next: TrueTimes) =>
-      cell.life.task.slot === 0 && next.createdAt > releasedAt && next.createdAt <= reportStoredAt + TOLERANCE_S
-    return cell.tasks.map(({ id }) => findTimes(id)).some(next => hidesRelease(next) || looksLikeRestart(next))
+      cell.life.task.slot === 0 &&
+      next.createdAt > shutdownRequestedAt &&
+      next.createdAt <= reportStoredAt + TOLERANCE_S
+    return cell.tasks.map(({ id }) => findTimes(id)).some(next => hidesRequest(next) || looksLikeRestart(next))
   }
 
   function isUnnoticedLoss(cell: Cell): boolean {

@@ -11,7 +11,7 @@ export type TrueTimes = {
   readonly permittedAt: number
   readonly startedAt: number
   /** When Swarm told the task to stop. */
-  readonly releasedAt: number
+  readonly shutdownRequestedAt: number
   /** When the managers stored the last report that a reading had. */
   readonly reportStoredAt: number
   readonly hasEnded: boolean
@@ -51,7 +51,7 @@ function describeTask(played: Played, versions: readonly StoredTask[], readAt: r
     restartDelayS: restartDelayMs(versions[0]) / 1000,
     permittedAt: findStored(({ desiredState }) => desiredState === 'running'),
     startedAt: startedAtMs / 1000,
-    releasedAt: findStored(task => !isLiveTask(task)),
+    shutdownRequestedAt: findStored(task => !isLiveTask(task)),
     reportStoredAt: findStored(({ status }) => status.at === last?.status.at),
     hasEnded: read.some(isTerminalTask),
     hasLackedNode: versions.some(({ status }) => status.state === 'pending' && status.error !== ''),

@@ -83,7 +83,7 @@ function hasRequestedTask({ tasks }: Slot, { service }: ClusterService, historyL
 
 /** Whether a replaced task was last seen before it ran. The API does not report whether an ended task has run. */
 function wasInterrupted(task: Task | undefined): boolean {
-  const lastLiveState = task !== undefined && isTerminal(task.state) ? task.sighting.earlier?.state : task?.state
+  const lastLiveState = task !== undefined && isTerminal(task.state) ? task.seen.earlier?.state : task?.state
   return lastLiveState !== undefined && lastLiveState !== 'running'
 }
 

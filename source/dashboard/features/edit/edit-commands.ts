@@ -144,7 +144,7 @@ function explainTypedVariables(flags: readonly Flag[], spec: ApiServiceSpec): re
     spec,
   )
   const changes = 'error' in applied ? [] : listSettingChanges(spec, applied.spec)
-  return changes.map(change => ({ ...explainTypedChange(change, []), isSetting: true }))
+  return changes.map(change => ({ ...explainTypedChange(change, []), isSummaryLine: true }))
 }
 
 const openEditor = (state: State, ids: readonly string[]): Step =>

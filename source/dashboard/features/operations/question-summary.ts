@@ -43,7 +43,7 @@ export function fitNotes(
   countRows: CountRows,
 ): readonly Passage[] {
   const notes = risks
-    .filter(risk => isNote(risk) && !risk.isRemark && !risk.isNew)
+    .filter(risk => isNote(risk) && !risk.isDetailLine && !risk.isNew)
     .slice(0, MAX_NOTES)
     .map(note => ({ text: note.text + formatKeyHint(state, note), sign: CARD_INDENT }))
   return notes.filter((_, index) => countRows(...notes.slice(0, index + 1)) <= height)
@@ -63,7 +63,7 @@ function formatKeyHint(state: State, note: Consequence): string {
 
 /** A row for each changed setting, or several if there is room. The last row counts those that do not fit. */
 export function fitSettings(consequences: readonly Consequence[], height: number): readonly Passage[] {
-  const texts = consequences.filter(({ isSetting }) => isSetting).map(({ text }) => text)
+  const texts = consequences.filter(({ isSummaryLine }) => isSummaryLine).map(({ text }) => text)
   const shown = texts.length <= Math.max(2, height) ? texts : texts.slice(0, Math.max(1, height - 1))
   const more = shown.length < texts.length ? [`and ${texts.length - shown.length} more changes: press ?`] : []
   const maxRows = Math.max(1, Math.floor(height / texts.length))

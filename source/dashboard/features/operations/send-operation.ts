@@ -204,7 +204,7 @@ function findBlockedStep(
   const sequence = state.swarm.operations.sequences.find(({ id }) => id === sequenceId)
   const entry = after.serviceById.get(findUpdatedServiceId(operation) ?? '')
   if (entry === undefined || sequence === undefined) return null
-  if (!sequence.excused.includes(entry.service.id) && !hasTaskStuckOnError(entry)) return null
+  if (!sequence.brokenBefore.includes(entry.service.id) && !hasTaskStuckOnError(entry)) return null
   const detail = entry.service.version > version ? findOverdueTask(entry, after) : null
   return detail === null ? null : { kind: 'failed', detail }
 }

@@ -33,7 +33,7 @@ import { explainNewerManager } from '../../../operations/questions/api-version-c
 import type { Risk } from '../../../operations/risks/risk.ts'
 import {
   findUpdatedServiceId,
-  listExcusedServices,
+  listBrokenServices,
   type Sequence,
   type SequenceStop,
 } from '../../../operations/sequence.ts'
@@ -85,14 +85,14 @@ function advanceSequence(state: State, id: number): Step {
   if (operationResult === null) return running.operationId === null ? continueSequence(state, running) : stay(state)
   const operation = running.sequence.operations[running.operationIndex]
   const serviceId = findUpdatedServiceId(operation) ?? ''
-  // An excused service was broken before the sequence, so its failing tasks are no reason to stop.
-  const isExcused = running.excused.includes(serviceId)
-  const failsAsBefore = isExcused && operationResult.kind === 'failed' && isFailureOfTasks(operationResult.detail)
+  // Failing tasks are no reason to stop if the service was broken before the sequence.
+  const wasBroken = running.brokenBefore.includes(serviceId)
+  const failsAsBefore = wasBroken && operationResult.kind === 'failed' && isFailureOfTasks(operationResult.detail)
   if (operationResult.kind !== 'converged' && !failsAsBefore)
     return stopSequence(state, running, findStopReason(running, operationResult))
   const after = state.swarm.reading?.cluster
   const finished =
-    after && operation ? listFinishedServices(operation, { before: clusterBefore ?? after, after, isExcused }) : []
+    after && operation ? listFinishedServices(operation, { before: clusterBefore ?? after, after, wasBroken }) : []
   return continueSequence(state, {
     ...running,
     operationIndex: running.operationIndex + 1,
@@ -265,13 +265,13 @@ function addSequence(
 function classifyServices(
   sequence: Sequence,
   cluster: Cluster,
-): Pick<RunningSequence, 'excused' | 'finished' | 'stillFailing'> {
-  const excused = listExcusedServices(sequence, cluster)
+): Pick<RunningSequence, 'brokenBefore' | 'finished' | 'stillFailing'> {
+  const brokenBefore = listBrokenServices(sequence, cluster)
   const earlier = sequence.rotation?.finishedEarlier.flatMap(id => cluster.serviceById.get(id) ?? []) ?? []
   return {
-    excused: excused.map(({ service }) => service.id),
+    brokenBefore: brokenBefore.map(({ service }) => service.id),
     finished: earlier.map(entry =>
-      toFinishedService(entry, { before: cluster, after: cluster, isExcused: excused.includes(entry) }),
+      toFinishedService(entry, { before: cluster, after: cluster, wasBroken: brokenBefore.includes(entry) }),
     ),
     stillFailing: earlier.filter(entry => isServiceFailing(entry, cluster)).map(({ service }) => service.id),
   }

@@ -1,7 +1,7 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatList } from '../../../basics/name-lists.ts'
 import type { Outcome } from '../../../operations/changes/calls.ts'
-import { toStepLine } from '../../../operations/consequences/consequence.ts'
+import { toSummaryLine } from '../../../operations/consequences/consequence.ts'
 import { type Operation, secretKindOf } from '../../../operations/operation.ts'
 import type { VersionChange } from '../../../operations/progress/recorded-values.ts'
 import { guardRotation, prepareRotation } from '../../../operations/secrets/prepare-rotation.ts'
@@ -101,7 +101,7 @@ function askForRotation(state: State, rotation: Rotation, cluster: Cluster): Ste
   const next = hasBegun ? keepWayBack(state, wayBack, isStopped) : state
   const key = formatUndoKey(state)
   if (sequence !== null) {
-    const offer = hasBegun ? [toStepLine(`To go back instead: Esc, then ${key}`)] : []
+    const offer = hasBegun ? [toSummaryLine(`To go back instead: Esc, then ${key}`)] : []
     return askForSequence(next, sequence, [...consequences, ...offer])
   }
   const names = formatList(rotation.map(nameNewVersion))
@@ -168,5 +168,5 @@ function askForRemovals(
     return stay(notifyNoEffect(state, findSecretObstacle(state) ?? text))
   }
   const lines = [...removable.map(({ name }) => `Remove ${name}`), ...kept]
-  return askForSequence(state, createSequence([first, ...rest]), lines.map(toStepLine))
+  return askForSequence(state, createSequence([first, ...rest]), lines.map(toSummaryLine))
 }

@@ -196,7 +196,7 @@ const listTaskEvents = memoizeLast((tasks: readonly ObservedTask[], before: numb
       const replacedId = all[index + 1]?.task.id
       const created: EarlierTaskEvent = { kind: 'earlier', at: task.createdAt, task, isFailure: false, replacedId }
       const isFailure = hasFailed(task) || task.lostWith === 'engine'
-      const isUnseenFailure = isFailure && task.sighting.unseenSince < before && task.stateAt < before
+      const isUnseenFailure = isFailure && task.seen.unseenSince < before && task.stateAt < before
       return isUnseenFailure ? [{ ...created, at: task.stateAt, isFailure: true }, created] : [created]
     }),
 )

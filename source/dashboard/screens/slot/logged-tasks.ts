@@ -25,7 +25,7 @@ export const tailRef = (task: Task): LogTailRef => ({
   taskId: task.id,
   serviceId: task.serviceId,
   end: isTerminal(task.state) ? `${task.template.unforcedVersion} ${createFailureKey(task)}` : null,
-  endedAt: isTerminal(task.state) ? task.sighting.at : null,
+  endedAt: isTerminal(task.state) ? task.seen.at : null,
 })
 
 /**

@@ -4,7 +4,13 @@ import { sum } from '../../../basics/amounts.ts'
 import { DAY_MS, MINUTE_MS } from '../../../basics/time-units.ts'
 import { MAX_REPORT_DELAY_MS, SLACK_MS } from '../../life/node-times.ts'
 import { hasEndedByItself, isEvicted } from '../../life/outcome.ts'
-import { findEnding, findStart, mayHaveOutlastedSuccessor, type PlacedTask, placeTask } from '../../life/task-times.ts'
+import {
+  findEnding,
+  findStart,
+  mayHaveOutlastedSuccessor,
+  type TaskInSlot,
+  toTaskInSlot,
+} from '../../life/task-times.ts'
 import type { Mount } from '../../snapshot/mount.ts'
 import type { Task } from '../../snapshot/task.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster.ts'
@@ -42,7 +48,7 @@ export function listStays(
   const periods = [
     ...(stop === null ? [] : [stop]),
     ...(firstAt - beganAt > SLACK_MS ? [createGap(beganAt, firstAt)] : []),
-    ...tasks.flatMap((_, index) => listPeriods(placeTask(surroundings, tasks, index), entry, mounts, cluster)),
+    ...tasks.flatMap((_, index) => listPeriods(toTaskInSlot(surroundings, tasks, index), entry, mounts, cluster)),
   ]
   const stays: Stay[] = []
   for (const period of periods) {
@@ -101,17 +107,17 @@ function findStayOfStop(entry: ClusterService, cluster: Cluster): Stay | null {
 
 /** The work of a task, if it has done any, and the gap after it. */
 function listPeriods(
-  placed: PlacedTask,
+  inSlot: TaskInSlot,
   entry: ClusterService,
   mounts: readonly Mount[],
   cluster: Cluster,
 ): readonly Stay[] {
-  const { task, slot, index } = placed
-  const ending = findEnding(placed)
-  const start = findStart(placed, ending)
+  const { task, slot, index } = inSlot
+  const ending = findEnding(inSlot)
+  const start = findStart(inSlot, ending)
   const now = cluster.snapshot.takenAt
   const endAt = ending === null && task.desired === 'running' ? now : Math.min(ending?.latest ?? now, task.updatedAt)
-  const hasGap = mayLackSuccessor(placed, entry)
+  const hasGap = mayLackSuccessor(inSlot, entry)
   const isEndCertain = !hasGap || hasReliableEndTime(task, cluster)
   const gap = hasGap ? [createGap(isEndCertain ? endAt : task.createdAt, slot[index + 1]?.createdAt ?? now)] : []
   if (start === null || predatesMounts(task, slot.at(-1) ?? task, mounts)) return gap
@@ -135,8 +141,8 @@ function hasReliableEndTime({ nodeId, state, updatedAt }: Task, { nodeById }: Cl
  * Whether Swarm may have deleted the task that replaced this one. A scale to 0 deletes the running task. A full history
  * loses the ended task with the oldest report, and so keeps a task whose node was away or has restarted.
  */
-function mayLackSuccessor(placed: PlacedTask, { service, desired }: ClusterService): boolean {
-  const { task, slot, index } = placed
+function mayLackSuccessor(inSlot: TaskInSlot, { service, desired }: ClusterService): boolean {
+  const { task, slot, index } = inSlot
   const next = slot[index + 1]
   if (next === undefined) return desired === 0
   // Swarm changes a task when it creates its successor, and again when the task has stopped.
@@ -144,7 +150,7 @@ function mayLackSuccessor(placed: PlacedTask, { service, desired }: ClusterServi
   if (delayMs < -SLACK_MS) return task.desired !== 'running'
   const usualMs = hasEndedByItself(task) ? MAX_RESTART_MS : task.template.stopGraceMs + MAX_REPORT_DELAY_MS
   if (delayMs < usualMs || task.nodeId === next.nodeId) return false
-  return service.updatedAt > next.createdAt - SLACK_MS || mayHaveOutlastedSuccessor(placed, task.updatedAt)
+  return service.updatedAt > next.createdAt - SLACK_MS || mayHaveOutlastedSuccessor(inSlot, task.updatedAt)
 }
 
 /** From the creation of its successor to the last change of a task that has ended by itself. */

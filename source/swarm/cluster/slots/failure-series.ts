@@ -58,7 +58,7 @@ export function groupByCause<Item>(
 
 /** Failures that are further apart do not belong to one series. */
 export const MAX_SERIES_BREAK_MS = 30 * MINUTE_MS
-/** Swarm gives up the tasks of a node one by one, and an update may have released one of them just before. */
+/** Swarm gives up the tasks of a node one by one, and an update may have replaced one of them just before. */
 const MAX_LOSS_SPREAD_MS = 20_000
 
 /**
@@ -113,7 +113,7 @@ export function findFailureSeries(tasks: readonly Task[], { service, kind }: Slo
 const mayHaveStayedUnhealthy = (task: Task, current: Task): boolean =>
   current.state === 'starting' &&
   task.template.healthCheck === null &&
-  task.sighting.earlier?.state !== 'running' &&
+  task.seen.earlier?.state !== 'running' &&
   hasRecycledItself(task)
 
 /**

@@ -115,7 +115,7 @@ const hasJustWorked = (task: Task, { liveTask }: Slot, service: Service, now: nu
 
 /** For a task that was never seen alive, the lifetime must leave time for the restart delay and the start. */
 function hasRunSteadily(task: Task, { settings }: Service): boolean {
-  const { earlier } = task.sighting
+  const { earlier } = task.seen
   if (earlier !== null)
     return earlier.state === 'running' && (measureSeenRuntime(task) ?? lifetimeOf(task)) >= STEADY_MS.tasks
   return !hasFailedToStart(task) && lifetimeOf(task) >= settings.restart.delayMs + 2 * STEADY_MS.tasks

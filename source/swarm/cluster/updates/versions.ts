@@ -62,7 +62,7 @@ export const listPresentCrashes = ({ service, kind, slots }: ClusterService): re
 export function hasNeverBeenHealthy(entry: ClusterService, cluster: Cluster): boolean {
   const tasks = listKnownTasks(entry, cluster).filter(createWantedFilter(entry))
   const unhealthy = tasks.filter(task => UNHEALTHY_ERROR.test(task.error) || hasProbablyFailedHealthCheck(task))
-  const wasSeenRunning = ({ state, sighting }: Task): boolean => [state, sighting.earlier?.state].includes('running')
+  const wasSeenRunning = ({ state, seen }: Task): boolean => [state, seen.earlier?.state].includes('running')
   if (unhealthy.length === 0 || tasks.some(wasSeenRunning)) return false
   return findLastWork(tasks, unhealthy, cluster.snapshot.takenAt) === 0
 }

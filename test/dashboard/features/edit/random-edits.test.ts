@@ -118,8 +118,8 @@ test('the details of the question have each setting whose effective value change
       await run('edit api')
       if (app.notice === 'Nothing was changed in api') continue
       const { consequences } = app.state.swarm.operations.question?.question ?? assert.fail(app.notice)
-      const titles = consequences.flatMap(({ isSetting, text }) =>
-        isSetting && text.includes(': ') ? text.split(': ')[0] : [],
+      const titles = consequences.flatMap(({ isSummaryLine, text }) =>
+        isSummaryLine && text.includes(': ') ? text.split(': ')[0] : [],
       )
       await press('?')
       const details = screen()

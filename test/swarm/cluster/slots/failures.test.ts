@@ -26,8 +26,8 @@ function failure(agoMs: number, overrides: Partial<Parameters<typeof apiTask>[0]
   })
   const [task] = clusterOf({ ...wellReading, tasks: [wire] }).snapshot.tasks
   assert.ok(task)
-  const earlier = { ...task.sighting, state: 'running', at: task.stateAt - 2 * SECOND_MS } as const
-  return { ...task, sighting: { ...task.sighting, earlier } }
+  const earlier = { ...task.seen, state: 'running', at: task.stateAt - 2 * SECOND_MS } as const
+  return { ...task, seen: { ...task.seen, earlier } }
 }
 
 test('equal errors form one group with their count, nodes, times, interval and runtime', () => {
@@ -69,7 +69,7 @@ test('different exit codes, errors and states form different groups, the latest 
 })
 
 test('a single failure has no interval, and a task without an observed start has no runtime', () => {
-  const [group] = groupSlot([{ ...failure(0), sighting: { ...failure(0).sighting, earlier: null } }])
+  const [group] = groupSlot([{ ...failure(0), seen: { ...failure(0).seen, earlier: null } }])
   assert.deepEqual([group?.typicalIntervalMs, group?.typicalRuntimeMs], [null, null])
 })
 

@@ -120,7 +120,7 @@ describe('a moment', () => {
     )
     const steps = gone
       .momentAt(NOW + SECOND_MS)
-      .taskHistory.sightings.get('service-api')
+      .taskHistory.seenStates.get('service-api')
       ?.get('a')
     assert.deepEqual([steps?.earlier?.state, steps?.earlier?.at], ['starting', NOW - 5 * SECOND_MS])
     const [seen] =
