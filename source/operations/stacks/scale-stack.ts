@@ -8,6 +8,7 @@ import { changeLabels, formatLabelOptions } from '../changes/labels.ts'
 import { updateService } from '../changes/service-operation.ts'
 import { type Consequence, toSummaryLine } from '../consequences/consequence.ts'
 import type { DataEffect } from '../data/data-effect.ts'
+import type { OperationDefinition } from '../definition.ts'
 import { AWAITING_READING, failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
 import type { LabelChange, ScaledService } from '../progress/recorded-values.ts'
 import { explainDataOfScaled } from '../scale.ts'
@@ -18,33 +19,26 @@ import { explainDataOfScaled } from '../scale.ts'
  */
 export type StackScale = { readonly stack: string; readonly name: string; readonly scaled: readonly ScaledService[] }
 
-/** The parts in which a stop and a start differ. */
-type StackScaleSteps<Operation> = {
-  readonly verb: 'Start' | 'Stop'
-  /** The reason why the operation has no service to change. */
-  readonly explainNothingToDo: (operation: Operation, cluster: Cluster) => string
-  readonly explain: (operation: Operation, cluster: Cluster) => readonly Consequence[]
-  /** Gets the spec that the engine has at the moment of the update. */
-  readonly changeSpec: (service: ScaledService, spec: ApiServiceSpec) => SpecChange
-  readonly follow: (operation: Operation, watch: WatchedOperation) => Progress
-}
+/** Gets the spec that the engine has at the moment of the update. */
+type ChangeSpec = (service: ScaledService, spec: ApiServiceSpec) => SpecChange
 
-export const defineStackScale = <Operation extends StackScale>(steps: StackScaleSteps<Operation>) =>
-  ({
-    fields: { stack: 'stack', name: 'stack', scaled: 'scaled-services' },
-    title: ({ name }: Operation): string => `${steps.verb} the stack ${name}?`,
-    guard: (operation: Operation, _: null, cluster: Cluster): string | null =>
-      operation.scaled.length > 0 ? null : steps.explainNothingToDo(operation, cluster),
-    consequences: (operation: Operation, _: null, cluster: Cluster) => steps.explain(operation, cluster),
-    data: explainData,
-    mayStopTasks: (): boolean => steps.verb === 'Stop',
-    command: formatCommands,
-    calls: (operation: Operation): Calls => updateScaledServices(operation, steps.changeSpec),
-    replaces: 'service',
-    follow: steps.follow,
-  }) as const
+/** The definition of a stop or a start, without its consequences and its progress. */
+export const defineStackScale = (
+  verb: 'Start' | 'Stop',
+  changeSpec: ChangeSpec,
+  explainNothingToDo: (operation: StackScale, cluster: Cluster) => string,
+): Omit<OperationDefinition<StackScale>, 'consequences' | 'follow' | 'removeSecrets'> => ({
+  fields: { stack: 'stack', name: 'stack', scaled: 'scaled-services' },
+  title: ({ name }) => `${verb} the stack ${name}?`,
+  guard: (operation, _, cluster) => (operation.scaled.length > 0 ? null : explainNothingToDo(operation, cluster)),
+  data: (operation, _, { cluster }) => explainData(operation, cluster),
+  mayStopTasks: () => verb === 'Stop',
+  command: formatCommands,
+  calls: operation => updateScaledServices(operation, changeSpec),
+  replaces: 'service',
+})
 
-function explainData({ scaled }: StackScale, _: null, { cluster }: { readonly cluster: Cluster }): DataEffect {
+function explainData({ scaled }: StackScale, cluster: Cluster): DataEffect {
   const effects = scaled.flatMap(({ serviceId, replicas }) => {
     const entry = cluster.serviceById.get(serviceId)
     return entry === undefined ? [] : explainDataOfScaled(replicas, entry, cluster)
@@ -83,7 +77,7 @@ export function explainLeftAlone(
 }
 
 /** Updates each service, and continues after a refusal. */
-function* updateScaledServices({ scaled }: StackScale, change: StackScaleSteps<StackScale>['changeSpec']): Calls {
+function* updateScaledServices({ scaled }: StackScale, change: ChangeSpec): Calls {
   const outcomes = []
   for (const service of scaled)
     outcomes.push({ name: service.name, ...(yield* updateService(service, spec => change(service, spec))) })

@@ -47,13 +47,11 @@ export function createStackStart(stack: string, cluster: Cluster): StartStack {
   return { kind: 'start-stack', stack, name: stack, scaled }
 }
 
-export const startStack: OperationDefinition<StartStack> = defineStackScale({
-  verb: 'Start',
-  explainNothingToDo: explainNothingToStart,
-  explain: explainStart,
-  changeSpec: startService,
+export const startStack: OperationDefinition<StartStack> = {
+  ...defineStackScale('Start', startService, explainNothingToStart),
+  consequences: (operation, _, cluster) => explainStart(operation, cluster),
   follow: followStart,
-})
+}
 
 function startService({ replicas, labels }: ScaledService, spec: ApiServiceSpec): SpecChange {
   return spec.Mode?.Replicated?.Replicas === 0 ? scaleWithLabels(spec, replicas, labels) : removeLabels(spec, labels)
@@ -77,7 +75,7 @@ function findReasonToKeepLabels(entry: ClusterService): string | null {
 const lacksNumber = ({ service, kind }: ClusterService): boolean =>
   kind !== 'cron' && isScaledToZero(service) && readKeptReplicas(service.labels) === null
 
-function explainNothingToStart({ stack, name }: StartStack, cluster: Cluster): string {
+function explainNothingToStart({ stack, name }: StackScale, cluster: Cluster): string {
   const { service } = listStackServices(stack, cluster).find(lacksNumber) ?? {}
   return service === undefined
     ? `Nothing to start: ${name} has no stopped service`

@@ -44,13 +44,11 @@ export function createStackStop(stack: string, cluster: Cluster): StopStack {
   return { kind: 'stop-stack', stack, name: stack, scaled }
 }
 
-export const stopStack: OperationDefinition<StopStack> = defineStackScale({
-  verb: 'Stop',
-  explainNothingToDo: explainNothingToStop,
-  explain: explainStop,
-  changeSpec: stopService,
+export const stopStack: OperationDefinition<StopStack> = {
+  ...defineStackScale('Stop', stopService, explainNothingToStop),
+  consequences: (operation, _, cluster) => explainStop(operation, cluster),
   follow: followStop,
-})
+}
 
 /** A one-shot service that has completed would run again at the start. A scheduler scales a cron service itself. */
 function findReasonToLeave({ service, kind, idle, desired }: ClusterService): string {
@@ -78,7 +76,7 @@ function stopService({ labels }: ScaledService, spec: ApiServiceSpec): SpecChang
   return scaleWithLabels(spec, 0, { ...labels, set: { ...labels.set, ...keepReplicas(replicas, spec.Labels ?? {}) } })
 }
 
-function explainNothingToStop({ stack, name }: StopStack, cluster: Cluster): string {
+function explainNothingToStop({ stack, name }: StackScale, cluster: Cluster): string {
   const services = listStackServices(stack, cluster)
   if (services.length === 0) return `The stack ${name} no longer has any services`
   return services.some(({ service }) => isStoppedWithStack(service))
