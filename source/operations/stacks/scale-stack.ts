@@ -20,12 +20,12 @@ import { explainDataOfScaled } from '../scale.ts'
 export type StackScale = { readonly stack: string; readonly name: string; readonly scaled: readonly ScaledService[] }
 
 /** Gets the spec that the engine has at the moment of the update. */
-type ChangeSpec = (service: ScaledService, spec: ApiServiceSpec) => SpecChange
+type SpecEditor = (service: ScaledService, spec: ApiServiceSpec) => SpecChange
 
 /** The definition of a stop or a start, without its consequences and its progress. */
 export const defineStackScale = (
   verb: 'Start' | 'Stop',
-  changeSpec: ChangeSpec,
+  editSpec: SpecEditor,
   explainNothingToDo: (operation: StackScale, cluster: Cluster) => string,
 ): Omit<OperationDefinition<StackScale>, 'consequences' | 'follow' | 'removeSecrets'> => ({
   fields: { stack: 'stack', name: 'stack', scaled: 'scaled-services' },
@@ -34,7 +34,7 @@ export const defineStackScale = (
   data: (operation, _, { cluster }) => explainData(operation, cluster),
   mayStopTasks: () => verb === 'Stop',
   command: formatCommands,
-  calls: operation => updateScaledServices(operation, changeSpec),
+  calls: operation => updateScaledServices(operation, editSpec),
   replaces: 'service',
 })
 
@@ -77,7 +77,7 @@ export function explainLeftAlone(
 }
 
 /** Updates each service, and continues after a refusal. */
-function* updateScaledServices({ scaled }: StackScale, change: ChangeSpec): Calls {
+function* updateScaledServices({ scaled }: StackScale, change: SpecEditor): Calls {
   const outcomes = []
   for (const service of scaled)
     outcomes.push({ name: service.name, ...(yield* updateService(service, spec => change(service, spec))) })
