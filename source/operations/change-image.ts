@@ -8,6 +8,7 @@ import {
   formatShortImage,
 } from '../swarm/cluster/docker-format.ts'
 import { hasRunOnlyWithMoreMemory } from '../swarm/cluster/updates/earlier-versions.ts'
+import { isServiceFailing } from '../swarm/cluster/updates/update-condition.ts'
 import {
   isImageReference,
   isSameRepository,
@@ -135,7 +136,7 @@ function explainImage(operation: ChangeImage, entry: ClusterService, cluster: Cl
       : []),
     ...explainChangedMounts(entry, { ...service, image }, cluster),
     ...explainReplacement(entry, cluster, image),
-    ...explainFailureAction(entry, service),
+    ...explainFailureAction(entry, service, cluster),
     ...(image.includes('@') ? [] : [info("The image isn't pinned: nodes may pull different builds of this tag")]),
   ]
 }
@@ -146,8 +147,15 @@ export function explainOtherImage(entry: ClusterService, image: string): readonl
   return isSameRepository(present, image) ? [] : [warning('other-image', entry, text)]
 }
 
-export const explainFailureAction = ({ kind }: ClusterService, next: Service): readonly Consequence[] =>
-  kind === 'job' ? [] : [info(`If a new task fails, ${formatFailureAction(next)}`)]
+/** Any update makes the present spec the previous one, so Swarm's own rollback would return to it even if it fails. */
+export function explainFailureAction(entry: ClusterService, next: Service, cluster: Cluster): readonly Consequence[] {
+  if (entry.kind === 'job') return []
+  const isBroken = (entry.desired > 0 && entry.running === 0) || isServiceFailing(entry, cluster)
+  const text = `If a new task fails, Swarm rolls ${entry.service.name} back to the version that fails now`
+  return isBroken && next.settings.updateConfig.failureAction === 'rollback'
+    ? [warning('undone-by-swarm', entry, text)]
+    : [info(`If a new task fails, ${formatFailureAction(next)}`)]
+}
 
 function formatFailureAction({ settings }: Service): string {
   const { failureAction } = settings.updateConfig

@@ -1,11 +1,11 @@
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement/placement.ts'
-import { haveSameTasks } from '../swarm/cluster/updates/task-version.ts'
+import { haveSameTasks, readPreviousVersion } from '../swarm/cluster/updates/task-version.ts'
 import { hasSecretPart } from '../swarm/masking/mask-text.ts'
 import { MASK } from '../swarm/masking/masking.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
-import { readService, type Service } from '../swarm/snapshot/service.ts'
+import { readServiceVersion, type Service } from '../swarm/snapshot/service.ts'
 import { explainFailureAction, explainOtherImage } from './change-image.ts'
 import { formatServiceArgument } from './changes/docker-command.ts'
 import { setImage, type WithImage } from './changes/image-resolution.ts'
@@ -14,7 +14,12 @@ import { listDelayFlags, type WithDelay } from './changes/update-delay.ts'
 import { formatServiceProgress, RUNS_COMMAND } from './commands/follow-services.ts'
 import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
-import { explainTypedChange, joinMounts, listSettingChanges } from './consequences/setting-changes.ts'
+import {
+  explainSettingChange,
+  explainTypedChange,
+  joinMounts,
+  listSettingChanges,
+} from './consequences/setting-changes.ts'
 import { explainPace, findReplacementRisks, mayReplaceTasks } from './consequences/task-replacement.ts'
 import { explainChangedMounts } from './data/changed-mounts.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
@@ -37,7 +42,7 @@ export type EditService = {
   readonly kind: 'edit-service'
   /** Left out in the journal and in recordings. */
   readonly edit?: SpecEdit
-  /** The names of the variables whose old values the user has seen. If left out, the command masks all values. */
+  /** The names of the variables whose old values the user has seen. If left out, all values are masked. */
   readonly revealed?: readonly string[]
   /** The flags of `docker service update` apart from the image, each followed by its value. */
   readonly options: readonly string[]
@@ -66,6 +71,7 @@ export const editService: OperationDefinition<EditService> = {
   title: ({ name }) => `Edit the service ${name}?`,
   guard: guardEdit,
   consequences: explainEdit,
+  keepsWayBack: returnsToPreviousVersion,
   findUntriedSpec: (operation, entry, cluster) => {
     const next = predictService(operation, entry)
     const replaced = countReplacedTasks(entry, next, cluster)
@@ -130,9 +136,18 @@ function applyEdit(operation: EditService, present: ApiServiceSpec): MergedSpec 
   return { spec: operation.image === '' ? spec : setImage(spec, operation), conflicts }
 }
 
-function predictService(operation: EditService, { service }: ClusterService): Service {
-  const { spec } = applyEdit(operation, specOf(service))
-  return readService({ ID: service.id, Spec: spec, Endpoint: { Ports: spec.EndpointSpec?.Ports ?? [] } })
+const predictService = (operation: EditService, { service }: ClusterService): Service =>
+  readServiceVersion(service.id, applyEdit(operation, specOf(service)).spec)
+
+/** Whether the edit returns to the program of the previous spec, on whichever nodes. */
+export function returnsToPreviousVersion(operation: EditService, entry: ClusterService): boolean {
+  const { service } = entry
+  const next = predictService(operation, entry)
+  return (
+    service.hasPreviousSpec &&
+    changesOnlyPlacement(readPreviousVersion(service), next) &&
+    !changesOnlyPlacement(service, next)
+  )
 }
 
 function guardEdit(operation: EditService, { service }: ClusterService): string | null {
@@ -160,9 +175,12 @@ function explainEdit(operation: EditService, entry: ClusterService, cluster: Clu
   const changes = listSettingChanges(specOf(service), specOf(next)).filter(
     ({ listItem }) => operation.image === '' || listItem?.field !== 'Platforms',
   )
+  const { revealed } = operation
   const settings =
     changes.length > 0
-      ? joinMounts(changes).map(change => explainTypedChange(change, operation.revealed ?? []))
+      ? joinMounts(changes).map(change =>
+          revealed ? explainTypedChange(change, revealed) : explainSettingChange(change),
+        )
       : [info('Only an order, an empty field or a default value differs')]
   const replaced = countReplacedTasks(entry, next, cluster)
   const replicas = countReplicas(next, entry)
@@ -177,7 +195,9 @@ function explainEdit(operation: EditService, entry: ClusterService, cluster: Clu
     ...explainChangedMounts(entry, next, cluster),
     ...explainNewPlacement(entry, next, cluster.nodes, cluster),
     ...explainOtherImage(entry, next.image),
-    ...(replaced === 0 ? [] : [...findReplacementRisks(entry, next, cluster), ...explainFailureAction(entry, next)]),
+    ...(replaced === 0
+      ? []
+      : [...findReplacementRisks(entry, next, cluster), ...explainFailureAction(entry, next, cluster)]),
     ...(replicas === entry.desired ? [] : explainFewReplicas(replicas, entry)),
     ...explainRunningUpdate(entry, cluster, hasSameProgram ? 'Resumes' : 'Replaces'),
   ]

@@ -9,7 +9,7 @@ import {
   isAlwaysServer,
   type ServiceKind,
 } from '../swarm/cluster/service-kind.ts'
-import { readService, type Service } from '../swarm/snapshot/service.ts'
+import { readServiceVersion, type Service } from '../swarm/snapshot/service.ts'
 
 /** The kind of a service of the copy, as the dashboard would decide it now. A removed service counts as a server. */
 export function findKindInCopy(swarm: Swarm, serviceId: string): ServiceKind {
@@ -25,10 +25,7 @@ export function decideKind(service: StoredService | undefined, listTasks: () => 
   return findServiceKind(readSpec(service.spec), times, latest)
 }
 
-export const readSpec = memoize(
-  (spec: ApiServiceSpec): Service =>
-    readService({ ID: '', Spec: spec, Endpoint: { Ports: spec.EndpointSpec?.Ports ?? [] } }),
-)
+export const readSpec = memoize((spec: ApiServiceSpec): Service => readServiceVersion('', spec))
 
 export const readStoredService = ({ id, spec }: StoredService): Service => ({ ...readSpec(spec), id })
 

@@ -13,7 +13,8 @@ import type { ApiTaskSpec } from '../swarm/api/task.ts'
 import { buildCluster, compareServices } from '../swarm/cluster/build-cluster.ts'
 import { buildService, dependsOnClock, hasOutdatedKind } from '../swarm/cluster/build-service.ts'
 import type { NodeLookup } from '../swarm/cluster/build-slots.ts'
-import type { Cluster, ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService, ComparableCluster, RememberedTasks } from '../swarm/cluster/cluster.ts'
+import { rememberTasks } from '../swarm/cluster/data/remembered-tasks.ts'
 import { listOutdatedAbsences } from '../swarm/cluster/engines/absent-node.ts'
 import { isNotable } from '../swarm/cluster/notable.ts'
 import { dateOutdatedSlots } from '../swarm/life/date-tasks.ts'
@@ -52,6 +53,7 @@ export class IncrementalCluster {
   /** The time of the reading at the last `takeDiff`, even if that returned `null`. */
   #readAt = 0
   readonly #nodeNames = new Map<string, string>()
+  #rememberedTasks: RememberedTasks = new Map()
 
   /** The numbers of nodes and services at the last `takeDiff`. */
   get size(): { readonly nodes: number; readonly services: number } {
@@ -67,7 +69,8 @@ export class IncrementalCluster {
   get troubledParts(): Cluster {
     const { nodes } = this.#nodeCluster.snapshot
     const snapshot = { ...this.#nodeCluster.snapshot, ...readSwarmInfo(this.#info), nodes }
-    return { ...this.#nodeCluster, snapshot, services: this.#notable, serviceById: this.#clusterServices }
+    const services = { services: this.#notable, serviceById: this.#clusterServices }
+    return { ...this.#nodeCluster, snapshot, ...services, rememberedTasks: this.#rememberedTasks }
   }
 
   replace({ info, nodes, services, tasks, specs }: RecordedState): void {
@@ -112,6 +115,8 @@ export class IncrementalCluster {
     for (const id of this.#applyTaskChanges(taskChanges)) affectedServiceIds.add(id)
     this.#applyTaskChanges(this.#dateTasks(taskChanges.map(changedItem)))
     const servicesBefore = this.#rebuildServices(affectedServiceIds)
+    const deleted = taskChanges.flatMap(({ before, after }) => (after === null ? (before ?? []) : []))
+    this.#rememberedTasks = rememberTasks(this.#rememberedTasks, deleted, lastReadAt, this.#clusterServices)
     if (services.size > 0)
       this.#serviceOrder = [...this.#clusterServices.values()].sort(compareServices).map(({ service }) => service.id)
     this.#notable = this.#serviceOrder.flatMap(id => this.#clusterServices.get(id) ?? []).filter(isNotable)
@@ -134,6 +139,7 @@ export class IncrementalCluster {
         nodes: hasChangedNodes ? this.#nodeCluster.nodes : [],
         nodeById: this.#nodeCluster.nodeById,
         lastNodeNames: this.#nodeNames,
+        rememberedTasks: this.#rememberedTasks,
         quorum: this.#nodeCluster.quorum,
         snapshot: { ...this.#swarmInfo, tasks: tasksAfter },
       },

@@ -107,7 +107,7 @@ export type UiState = {
 export type Settings = ConnectionSettings & {
   readonly intervalMs: number
   readonly isReadOnly: boolean
-  /** Whether deleted tasks are kept in `taskHistory`. Default: yes. */
+  /** Whether all deleted tasks are kept in `taskHistory`, and not only those that show where data is. Default: yes. */
   readonly hasHistory?: boolean
   /** Whether a large swarm is shown before its tasks are read. Default: no. */
   readonly showsEarlyReading?: boolean

@@ -5,7 +5,8 @@ import { isSameData } from '../../basics/objects.ts'
 import { diffLists } from '../../basics/sorted-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, RememberedTasks } from '../../swarm/cluster/cluster.ts'
+import { rememberTasks } from '../../swarm/cluster/data/remembered-tasks.ts'
 import type { ObservedTask, Period } from '../../swarm/life/task-life.ts'
 import { createNodeNames, type Node } from '../../swarm/snapshot/node.ts'
 import type { SeenState } from '../../swarm/snapshot/seen-state.ts'
@@ -23,6 +24,8 @@ export type TaskHistory = {
   readonly firstServices: ReadonlyMap<string, Service> | null
   /** By service ID. */
   readonly services: ReadonlyMap<string, ServiceHistory>
+  /** The deleted tasks that show where local data is. The limits of `services` don't apply to them. */
+  readonly remembered: RememberedTasks
   /**
    * The seen states of the listed tasks that have changed, by service ID and task ID. A moment of the past gets them from
    * here, because it does not follow from the reading before.
@@ -52,6 +55,7 @@ export const NO_TASK_HISTORY: TaskHistory = {
   firstReadAt: 0,
   firstServices: null,
   services: new Map(),
+  remembered: new Map(),
   seenStates: new Map(),
   taskCount: 0,
   nodeAbsences: new Map(),
@@ -67,9 +71,12 @@ export type TaskHistoryLimits = {
 
 const TASK_HISTORY_LIMITS: TaskHistoryLimits = { totalTasks: 20_000, tasksPerSlot: 1_000 }
 
+/** For a program that shows no slots. */
+export const ONLY_REMEMBERED_TASKS: TaskHistoryLimits = { totalTasks: 0, tasksPerSlot: 1 }
+
 /**
  * Updates the history after a reading. Returns the same object if nothing changed. `before`: `null` for the first
- * reading, or to follow only the nodes.
+ * reading.
  */
 export function updateTaskHistory(
   history: TaskHistory,
@@ -211,6 +218,12 @@ function applyDifference(
   return {
     ...history,
     services,
+    remembered: rememberTasks(
+      history.remembered,
+      deleted.map(({ task }) => task),
+      before.snapshot.takenAt,
+      after.serviceById,
+    ),
     seenStates: updateSeenStates(history.seenStates, { changed, removed }, before.snapshot.takenAt, copies),
     taskCount,
   }
@@ -381,8 +394,13 @@ export function createDeletedTaskMapper(change: (task: Task) => Task): (history:
     ...known,
     slots: new Map(Array.from(known.slots, ([key, tasks]) => [key, mapSlot(tasks)])),
   }))
+  const mapRemembered = memoize(
+    (slots: ReadonlyMap<number, readonly Task[]>) =>
+      new Map(Array.from(slots, ([slot, tasks]) => [slot, tasks.map(change)])),
+  )
   return memoize(history => ({
     ...history,
+    remembered: new Map(Array.from(history.remembered, ([id, slots]) => [id, mapRemembered(slots)])),
     services: new Map(Array.from(history.services, ([id, known]) => [id, mapService(known)])),
   }))
 }

@@ -116,6 +116,7 @@ export function hasOtherContent(drawn: State, state: State): boolean {
       'lastNodeNames',
       'lastNetworks',
       'deletedTasks',
+      'rememberedTasks',
       'lastTasksByService',
     ]) ||
     diagnosisOf(drawn) !== diagnosisOf(state) ||

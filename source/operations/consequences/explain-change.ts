@@ -4,6 +4,7 @@ import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { isServiceFailing, isUpdateFailing } from '../../swarm/cluster/updates/update-condition.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
 import { explainLastNode, explainLostSpareNode, explainNewPlacement } from '../data/new-placement.ts'
+import { returnsToPreviousVersion } from '../edit-service.ts'
 import { explainLock } from '../maintenance/lock.ts'
 import {
   definitionOf,
@@ -67,8 +68,10 @@ function explainChangedNodes(operations: readonly Operation[], cluster: Cluster)
 /** Whether the change returns to an earlier version, or replaces an image whose update fails. */
 function isRepair(change: Operation | Sequence, { serviceById, snapshot }: Cluster): boolean {
   if (change.kind === 'sequence') return change.title.isUndo === true
-  const entry = change.kind === 'change-image' ? serviceById.get(change.serviceId) : undefined
-  return entry !== undefined && isUpdateFailing(entry, snapshot.takenAt)
+  if (change.kind !== 'change-image' && change.kind !== 'edit-service') return false
+  const entry = serviceById.get(change.serviceId)
+  if (entry === undefined || !isUpdateFailing(entry, snapshot.takenAt)) return false
+  return change.kind === 'change-image' || change.image !== '' || returnsToPreviousVersion(change, entry)
 }
 
 /** The fault that a change repairs is no risk of that change. Only the details mention it. */
@@ -94,7 +97,7 @@ function explainOperation(operation: Operation, cluster: Cluster): readonly Cons
     ...(isUpdated ? explainJobRestart(subject) : []),
     ...definitionOf(operation).consequences(operation, subject, cluster),
     ...(isUpdated && !definitionOf(operation).keepsWayBack?.(operation, subject)
-      ? explainLostRollback(subject, cluster, operation.kind === 'change-image' ? operation.image : undefined)
+      ? explainLostRollback(subject, cluster, ('image' in operation && operation.image) || undefined)
       : []),
   ]
 }

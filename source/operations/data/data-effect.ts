@@ -130,7 +130,7 @@ export function findDataEffectOfUpdate(service: Service, present: ServiceData | 
   const nodes = data.nodes.filter(({ tasks }) => tasks > 0)
   if (data.isDown || data.placeIds === null)
     return {
-      otherRisks: explainRestartElsewhere(service, data, cluster),
+      otherRisks: explainRestartElsewhere(service, data, cluster).map(guess),
       updatedServices: nodes.length === 0 ? [] : [data],
     }
   const ids = new Set(nodes.map(({ nodeId }) => nodeId))
@@ -163,11 +163,11 @@ function explainSwappedNodes({ settings }: Service, data: ServiceData): readonly
 }
 
 /** For a service without a working task on a node. Its next one may not get the node of the last one. */
-function explainRestartElsewhere(service: Service, data: ServiceData, cluster: Cluster): readonly Risk[] {
+export function explainRestartElsewhere(service: Service, data: ServiceData, cluster: Cluster): readonly Risk[] {
   const hasData =
     data.isReplicated && data.desiredTasks > 0 && data.persistentMounts.length > 0 && data.placeIds?.length !== 0
   return hasData && checkOtherNodes(service, new Set(data.placeIds), cluster) === 'open'
-    ? [guess(explainEmptyStart(() => `${data.name} may start`, [], data))]
+    ? [explainEmptyStart(() => `${data.name} may start`, [], data)]
     : []
 }
 

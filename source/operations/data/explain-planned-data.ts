@@ -7,8 +7,11 @@ import { isSameMachine } from '../../swarm/cluster/data/local-data.ts'
 import { findDataFolder } from '../../swarm/cluster/data/store-data.ts'
 import { dropRepeatedVolumes, listOpenedVolumes } from '../../swarm/cluster/data/task-volumes.ts'
 import { findAllowedNodes } from '../../swarm/cluster/placement/placement.ts'
+import { readPreviousVersion } from '../../swarm/cluster/updates/task-version.ts'
+import { listPresentCrashes } from '../../swarm/cluster/updates/versions.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
 import { danger, type Risk } from '../risks/risk.ts'
+import { explainRestartElsewhere } from './data-effect.ts'
 import {
   explainAnonymousVolumes,
   explainEmptyStart,
@@ -52,7 +55,10 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
     ...explainTasksLeavingData(
       planned.flatMap(({ kept, moves }) => (kept.isDown ? [] : findTasksLeavingData(kept, moves, plan))),
     ),
-    ...planned.flatMap(({ kept, moves }) => explainNewTasks(kept, moves, mayReturnToData(kept, plan, cluster))),
+    ...planned.flatMap(({ kept, moves }) => {
+      const risks = explainNewTasks(kept, moves, mayReturnToData(kept, plan, cluster))
+      return risks.length > 0 ? risks : explainRollbackDuringRetries(kept, cluster)
+    }),
     ...planned.flatMap(({ data, moves }) => explainPlannedSharing(data, moves, plan, cluster)),
     ...planned.flatMap(({ data, moves }) => explainPlannedBindings(data, moves, plan, cluster)),
     ...scaled.flatMap(({ data, moves }) => explainRemovedReplicas(data, moves)),
@@ -213,6 +219,13 @@ function mayReturnToData({ id, isDown, placeIds }: ServiceData, { newSettings }:
   if (!isDown || service === undefined || service.image.includes('@')) return false
   const places = (placeIds ?? []).flatMap(nodeId => cluster.nodeById.get(nodeId) ?? [])
   return findAllowedNodes(newSettings?.get(id) ?? service, places).length > 0
+}
+
+/** Each retry changes the load of the nodes, so a plan that finds the node with the data may be outdated before the user's yes. */
+function explainRollbackDuringRetries(data: ServiceData, cluster: Cluster): readonly Risk[] {
+  const entry = data.isRolledBack && data.isDown ? cluster.serviceById.get(data.id) : undefined
+  if (entry === undefined || listPresentCrashes(entry).length === 0) return []
+  return explainRestartElsewhere(readPreviousVersion(entry.service), data, cluster)
 }
 
 /** Covers new replicas and services that were not working. A global service has its own data on each node. */

@@ -1,9 +1,10 @@
 import { memoize, memoizePair } from '../../basics/memoize.ts'
-import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { acceptsDataLoss } from '../../swarm/cluster/data/accepted-risk.ts'
 import { mayHoldData } from '../../swarm/cluster/data/data-history.ts'
 import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluster/data/local-data.ts'
-import { findHome, findHomeToKeep } from '../../swarm/cluster/data/slot-home.ts'
+import { listSlotHistory } from '../../swarm/cluster/data/remembered-tasks.ts'
+import { findHome, findHomeToKeep, isFalseStart } from '../../swarm/cluster/data/slot-home.ts'
 import {
   type DataFolder,
   findDataFolder,
@@ -93,7 +94,7 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
   const { data, ports, needsManager } = findBindings(entry, cluster)
   const taskFolder = findTaskFolder(entry)
   if (mounts.length + readOnlyPaths.length + ports.length === 0 && !needsManager && taskFolder === null) return null
-  const tasks = slots.flatMap(slot => slot.tasks)
+  const tasks = slots.flatMap(slot => listSlotHistory(slot, entry, cluster))
   const present = Map.groupBy(tasks.filter(isPresent), ({ nodeId }) => nodeId)
   const kept = listKeptDataNodes(service, cluster)
   const past = new Set(kept.length > 0 ? kept : tasks.filter(hasRun).map(({ nodeId }) => nodeId))
@@ -164,9 +165,10 @@ export const hasSlotVolumes = ({ isReplicated, slots, persistentMounts }: Servic
 function listSlotData(entry: ClusterService, nodeIds: readonly string[], cluster: Cluster): readonly SlotData[] {
   const { service, slots, desired } = entry
   const live = slots.filter(({ liveTask }) => liveTask !== null)
-  const known = (live.length > 0 ? live : slots).map(({ number, tasks }) => {
+  const known = (live.length > 0 ? live : slots).map(slot => {
+    const tasks = listSlotHistory(slot, entry, cluster)
     const last = tasks.find(isPresent) ?? tasks.find(hasRun)
-    return { slot: number, nodeIds: last === undefined ? [] : [last.nodeId] }
+    return { slot: slot.number, nodeIds: last === undefined ? [] : [last.nodeId] }
   })
   const count = readKeptReplicas(service.labels) ?? Math.max(1, slots.length)
   const stopped = Array.from({ length: Math.min(count, MAX_STOPPED_SLOTS) }, (_, index) => ({
@@ -205,7 +207,9 @@ function findDataPlace(
   const [only, second] = allowed.map(({ node }) => node.id)
   if (only !== undefined && second === undefined) {
     // A service that waits for its only node has its data there, although it may have worked elsewhere too.
-    const hasRunThere = slots.some(({ tasks }) => tasks.some(task => task.nodeId === only && hasRun(task)))
+    const hasRunThere = slots.some(slot =>
+      listSlotHistory(slot, entry, cluster).some(task => task.nodeId === only && hasRun(task)),
+    )
     return presentIds.length === 0 && desired === 1 && hasRunThere ? { nodeIds: [only] } : null
   }
   // A service that starts again from 0 uses its first slot.
@@ -214,7 +218,7 @@ function findDataPlace(
   const stays = listStaysOfSlot(slot, entry, cluster)
   if (stays.length === 0) return null
   const lastId = stays.at(-1)?.nodeId ?? ''
-  const isDown = !presentIds.includes(lastId)
+  const isDown = !presentIds.includes(lastId) || !hasWorkingTask(slot, entry, cluster)
   const isAway = !isDown && findHome(stays)?.nodeId !== lastId
   const earlierIds = stays.flatMap(({ nodeId }) => (isAway && nodeId !== null && nodeId !== lastId ? nodeId : []))
   const homeId = findHomeToKeep(stays)
@@ -223,8 +227,16 @@ function findDataPlace(
     const isThere = presentIds.includes(home.node.id) || (presentIds.length === 0 && lastId === homeId)
     return { nodeIds: [home.node.id], home: isThere ? null : home.name, earlierIds, isDown }
   }
-  const isShown = cluster.nodeById.has(lastId) && (presentIds.length === 0 || !isDown)
-  return { nodeIds: isShown ? [lastId] : null, earlierIds, isDown }
+  return { nodeIds: cluster.nodeById.has(lastId) ? [lastId] : null, earlierIds, isDown }
+}
+
+/** False while the slot has only a task that starts, or a retry that may fail like the task before it. */
+function hasWorkingTask(slot: Slot, entry: ClusterService, cluster: Cluster): boolean {
+  const tasks = listSlotHistory(slot, entry, cluster)
+  const hasWorked = (task: Task, index: number): boolean =>
+    task.state === 'running' &&
+    !isFalseStart(task, tasks[index + 1], cluster.snapshot.takenAt - task.stateAt, entry.kind)
+  return tasks.some((task, index) => isPresent(task) && hasWorked(task, index))
 }
 
 const isPresent = ({ nodeId, state, desired }: Task): boolean => nodeId !== '' && isLive(desired) && !isTerminal(state)

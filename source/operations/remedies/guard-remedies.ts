@@ -16,6 +16,7 @@ import type { RiskKind } from '../risks/risk-kinds.ts'
 import { listExpectedMoves } from '../risks/service-moves.ts'
 import { type AdviceContext, applyEffectRules } from './effect-rules.ts'
 import {
+  asAlternative,
   asFirstChoice,
   isDiagnostic,
   isRollback,
@@ -26,6 +27,7 @@ import {
   type Remedy,
   tieRemedy,
 } from './remedy.ts'
+import { tieWayBack } from './tie-way-back.ts'
 
 /**
  * Turns proposals into the remedies that may be shown. After the rule for its effect, a proposal gets the risks of its changes,
@@ -37,9 +39,9 @@ export function guardRemedies(
   cluster: Cluster,
   context: AdviceContext = {},
 ): readonly Remedy[] {
-  const results = applyEffectRules(proposals, cluster, context).flatMap(remedy =>
-    guardChanges(remedy, cluster, context),
-  )
+  const results = applyEffectRules(proposals, cluster, context)
+    .flatMap(remedy => guardChanges(remedy, cluster, context))
+    .flatMap(result => addTiedWayBack(result, cluster, context))
   const hasChange = results.some(result => 'remedy' in result && result.remedy.changes.length > 0)
   const firstRefused = results.find(result => 'whyNot' in result)
   const hasRollback = results.some(result => 'remedy' in result && isRollback(result.remedy))
@@ -107,6 +109,14 @@ function guardChanges(remedy: Remedy, cluster: Cluster, { isTip }: AdviceContext
   // Nothing is broken yet in a tip, so its remedy must never take a service down for good.
   const isBlocked = risks.some(risk => (isOptional && blocksOptional(risk)) || (isTip && risk.kind === 'stays-down'))
   return isBlocked ? [] : [{ remedy: { ...remedy, risks } }]
+}
+
+/** A way back that may leave the data becomes an alternative to the same change with a constraint. */
+function addTiedWayBack(result: GuardResult, cluster: Cluster, context: AdviceContext): readonly GuardResult[] {
+  if (!('remedy' in result) || context.service === undefined) return [result]
+  const tied = tieWayBack(result.remedy, context.service, cluster)
+  const [safe] = tied === null ? [] : guardChanges({ ...tied, risks: [] }, cluster, context)
+  return safe !== undefined && 'remedy' in safe ? [safe, { remedy: asAlternative(result.remedy) }] : [result]
 }
 
 /** Whether a risk rules out an optional remedy, which only improves something that works. */

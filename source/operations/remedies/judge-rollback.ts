@@ -7,18 +7,22 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { memoizeLast } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findCertainDataNode, findPersistentMounts } from '../../swarm/cluster/data/local-data.ts'
 import { formatImageBeside } from '../../swarm/cluster/docker-format.ts'
-import { findEligibleNodes } from '../../swarm/cluster/placement/placement.ts'
+import { findAllowedNodes, findEligibleNodes } from '../../swarm/cluster/placement/placement.ts'
+import { hasTaskStuckOnError } from '../../swarm/cluster/slots/down-reason.ts'
 import { findSuspectPeer, listDownPeers } from '../../swarm/cluster/updates/down-peers.ts'
 import {
   findWorkingImage,
+  hasLeftBrokenVersion,
   hasWaitingPreviousTask,
   judgePreviousVersion,
   mayUndoRollback,
 } from '../../swarm/cluster/updates/earlier-versions.ts'
-import { isOnlyForced, readPreviousVersion } from '../../swarm/cluster/updates/task-version.ts'
+import { hasOnlyNewConstraints, isOnlyForced, readPreviousVersion } from '../../swarm/cluster/updates/task-version.ts'
 import { isUpdateFailing, judgePauseOutlook } from '../../swarm/cluster/updates/update-condition.ts'
 import { hasOtherVersion, isUpdateSuspect, listPresentCrashes } from '../../swarm/cluster/updates/versions.ts'
+import { hasFailedToStart } from '../../swarm/life/outcome.ts'
 import { wasRolledBack } from '../../swarm/snapshot/service.ts'
 import { explainNewPlacement } from '../data/new-placement.ts'
 import { isRollback, operationRemedy, type Proposal, type Remedy, rollbackRemedy } from './remedy.ts'
@@ -49,8 +53,9 @@ export const judgeRollback = memoizeLast((entry: ClusterService, cluster: Cluste
   if (!mayVersionBeCause(entry, cluster)) return 'none'
   const previous = judgePreviousVersion(entry, cluster)
   if (previous === 'fails-alike' || previous === 'crashed-alike') return 'none'
-  const isUnfit = previous === 'failed' || freesData(entry, cluster)
-  if (isUnfit && findWorkingImage(entry, cluster) !== null) return 'none'
+  const isUntying = freesData(entry, cluster)
+  if ((previous === 'failed' || isUntying) && findWorkingImage(entry, cluster) !== null) return 'none'
+  if (isUntying && isUntyingInVain(entry, cluster)) return 'none'
   const hasDownPeer = listDownPeers(entry, cluster).length > 0
   const pause = judgePauseOutlook(entry, now)
   const hasNode = findEligibleNodes(readPreviousVersion(service), cluster.nodes).length > 0
@@ -77,6 +82,21 @@ const freesData = (entry: ClusterService, cluster: Cluster): boolean =>
   explainNewPlacement(entry, readPreviousVersion(entry.service), cluster.nodes, cluster).some(
     ({ kind }) => kind === 'untied',
   )
+
+/** Whether the previous version would give nothing for the data: it is the same program, or one that the user has left as broken. */
+function isUntyingInVain(entry: ClusterService, cluster: Cluster): boolean {
+  const [tiedTo] = findAllowedNodes(entry.service, cluster.nodes)
+  const dataNode = findCertainDataNode(entry, cluster) ?? tiedTo
+  if (findPersistentMounts(entry).length === 0 || dataNode !== tiedTo) return false
+  return hasOnlyNewConstraints(entry.service) ? crashesAfterStart(entry) : hasLeftBrokenVersion(entry, cluster)
+}
+
+/** Another node may help if the tasks wait or are rejected, but not against a program that starts and crashes. */
+function crashesAfterStart(entry: ClusterService): boolean {
+  const [crash] = listPresentCrashes(entry)
+  const isWaiting = entry.slots.some(({ liveTask }) => liveTask?.state === 'pending' && liveTask.error !== '')
+  return crash !== undefined && !hasFailedToStart(crash) && !isWaiting && !hasTaskStuckOnError(entry)
+}
 
 /**
  * The way back that comes before all other fixes, because any update overwrites the previous spec: the rollback of an update
@@ -112,9 +132,8 @@ function proposeWorkingImage(entry: ClusterService, cluster: Cluster): readonly 
       ? `${IF_CAUSE}, return to ${target}${peers}`
       : `Return to ${target}, which has worked`
   // The key would ask for an image.
-  return [
-    { ...operationRemedy('other', words, { kind: 'change-image', serviceId, name, image }, cluster), keyAction: null },
-  ]
+  const change = operationRemedy('other', words, { kind: 'change-image', serviceId, name, image }, cluster)
+  return [{ ...change, keyAction: null, isEarlierImage: true }]
 }
 
 /** Drops a proposed rollback, or gives it the condition of its verdict. */

@@ -42,6 +42,8 @@ export type Proposal = {
   readonly joinsReplicas?: boolean
   /** It replaces a removed secret or config. The swarm refuses every other change of such a service. */
   readonly replacesReference?: true
+  /** It returns to an image that has worked. */
+  readonly isEarlierImage?: true
   /** The names in the instruction, and the same instruction for other names. `mergeRemedies` needs them. */
   readonly listing?: { readonly names: readonly string[]; readonly format: (names: readonly string[]) => string }
 }

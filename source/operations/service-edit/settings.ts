@@ -113,7 +113,7 @@ export function formatPortFlag({ PublishedPort, TargetPort, Protocol = 'tcp', Pu
 const toSortKey = ({ PublishedPort = 0, TargetPort, Protocol, PublishMode }: ApiPort): string =>
   `${PublishedPort}:${TargetPort}/${Protocol}/${PublishMode}`
 
-const CONSTRAINTS = defineList<string>({
+export const CONSTRAINTS = defineList<string>({
   label: 'Constraints',
   hint: 'such as node.role==worker',
   flag: '--constraint',

@@ -26,7 +26,10 @@ import { assessQuorum } from './managers/quorum.ts'
  * `zoneLabel`: the node label that names the zone; `''` tries `ZONE_LABELS`. `previous`: the cluster of an earlier
  * reading, whose unchanged parts are reused.
  */
-export type ClusterOptions = Pick<Cluster, 'lastNodeNames' | 'lastNetworks' | 'deletedTasks' | 'lastTasksByService'> & {
+export type ClusterOptions = Pick<
+  Cluster,
+  'lastNodeNames' | 'lastNetworks' | 'deletedTasks' | 'rememberedTasks' | 'lastTasksByService'
+> & {
   readonly zoneLabel?: string
   readonly previous?: Cluster | null
 }

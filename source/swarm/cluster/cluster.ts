@@ -23,7 +23,9 @@ export type Cluster = {
   readonly lastNodeNames?: ReadonlyMap<string, string>
   /** The tasks that earlier readings had and Swarm has deleted, by service ID and `Slot.key`. Read them with `listDeletedTasks`. */
   readonly deletedTasks?: ReadonlyMap<string, { readonly slots: ReadonlyMap<string, readonly ObservedTask[]> }>
-  /** The `tasksByService` of the reading before, if `deletedTasks` lacks those that Swarm has deleted since. */
+  /** The few deleted tasks that show where local data is. Read them with `listSlotHistory`. */
+  readonly rememberedTasks?: RememberedTasks
+  /** The `tasksByService` of the reading before, if these two lack the tasks that Swarm has deleted since. */
   readonly lastTasksByService?: Groups<Task> | undefined
   /** The networks that were read before, for their names. A reading has only their IDs. */
   readonly lastNetworks?: readonly Network[]
@@ -35,6 +37,9 @@ export type Cluster = {
   readonly running: number
   readonly desired: number
 }
+
+/** By service ID and slot number, oldest first. */
+export type RememberedTasks = ReadonlyMap<string, ReadonlyMap<number, readonly Task[]>>
 
 /** The parts of a cluster that do not depend on the time of the reading. */
 export type JoinedParts = Pick<
@@ -175,7 +180,7 @@ export type DownReason =
  * The parts of a cluster that are compared between two readings. Callers may leave out unchanged nodes, services and
  * tasks, if they do so in both.
  */
-export type ComparableCluster = Pick<Cluster, 'nodes' | 'services' | 'serviceById' | 'quorum'> &
+export type ComparableCluster = Pick<Cluster, 'nodes' | 'services' | 'serviceById' | 'quorum' | 'rememberedTasks'> &
   NodeIndex & {
     readonly snapshot: Pick<Snapshot, 'clusterId' | 'takenAt' | 'tasks'>
   }

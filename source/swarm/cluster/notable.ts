@@ -7,7 +7,7 @@ import { memoize } from '../../basics/memoize.ts'
 import { hasFailedOrWasLost } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterNode, ClusterService, JoinedParts, Slot } from './cluster.ts'
-import { mayHaveLeftData } from './data/local-data.ts'
+import { findPersistentMounts } from './data/local-data.ts'
 import { isAgentProbablyStopped } from './engines/stopped-agent.ts'
 import { hasNoNode } from './placement/placement.ts'
 import { countsAsFailure } from './service-kind.ts'
@@ -20,7 +20,7 @@ export const findNotableServices = memoize((services: readonly ClusterService[])
 
 export const isNotable = memoize(
   (entry: ClusterService): boolean =>
-    isIrregular(entry) || findNotableSlots(entry).length > 0 || mayHaveLeftData(entry),
+    isIrregular(entry) || findNotableSlots(entry).length > 0 || findPersistentMounts(entry).length > 0,
 )
 
 export const isIrregular = memoize(

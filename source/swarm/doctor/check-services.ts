@@ -6,13 +6,7 @@ import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts'
 import { isServiceAccepted } from '../cluster/data/accepted-risk.ts'
 import type { MissingData } from '../cluster/data/local-data.ts'
-import {
-  explainMissingData,
-  findMissingData,
-  isOnlyCache,
-  isPath,
-  mayHaveLeftData,
-} from '../cluster/data/local-data.ts'
+import { explainMissingData, findMissingData, isOnlyCache, isPath } from '../cluster/data/local-data.ts'
 import { findSharedData } from '../cluster/data/shared-data.ts'
 import { findSharedNames } from '../cluster/data/shared-names.ts'
 import { findNotableServices } from '../cluster/notable.ts'
@@ -122,7 +116,6 @@ export const checkSharedNames = ({ snapshot }: Cluster, { networks }: DiagnosisC
 /** Finds services that do not run on the nodes with their data. */
 export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
   findNotableServices(cluster.services).flatMap(entry => {
-    if (!mayHaveLeftData(entry)) return []
     const [first, ...others] = entry.slots.flatMap(slot => findMissingData(slot, cluster) ?? [])
     if (first === undefined) return []
     return groupIntoFinding(

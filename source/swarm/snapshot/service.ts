@@ -107,6 +107,10 @@ export function readService(raw: ApiService, sharedPaths: readonly string[] = []
   }
 }
 
+/** A service as it is with this spec. A port that Swarm chooses is 0. */
+export const readServiceVersion = (id: string, spec: ApiServiceSpec): Service =>
+  readService({ ID: id, Spec: spec, Endpoint: { Ports: asObject(spec).EndpointSpec?.Ports ?? [] } })
+
 /** Missing numbers and a missing mode have the daemon's defaults: one replica, and one task of a job at a time. */
 function readMode(raw: ApiServiceSpec['Mode']): ServiceMode {
   const mode = asObject(raw)

@@ -82,6 +82,10 @@ export const ADVISED_COMMANDS: readonly AdvisedCommand[] = [
     },
   },
   {
+    pattern: /^docker service update (?:\S+ )+--constraint-add node\.(?:hostname|id)==\S+ (?:\S+ )*\S+$/,
+    reason: 'returns a service to an earlier version, on the node with its data',
+  },
+  {
     pattern: /^docker service update --replicas-max-per-node \d+ \S+$/,
     reason: 'a higher limit replaces no task',
     flags: { '--replicas-max-per-node': set('TaskTemplate.Placement.MaxReplicas', Number) },

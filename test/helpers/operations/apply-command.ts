@@ -21,7 +21,7 @@ export function applyCommand(swarm: SimulatedSwarm, command: string): void {
   assert.deepEqual(words.slice(0, 3), ['docker', 'service', 'update'])
   const answer = swarm.changeService(words.at(-1), old => {
     const spec = structuredClone(old)
-    const flags = words.slice(3, -1).filter(word => word !== '--with-registry-auth' && word !== '--force')
+    const flags = words.slice(3, -1).filter(word => !SWITCHES.includes(word))
     if (words.includes('--force')) spec.TaskTemplate.ForceUpdate = Number(spec.TaskTemplate.ForceUpdate ?? 0) + 1
     for (let index = 0; index < flags.length; index += 2) {
       assert.ok(flags[index] in FLAGS, `${command}: add ${flags[index]} to ADVISED_COMMANDS`)
@@ -32,4 +32,5 @@ export function applyCommand(swarm: SimulatedSwarm, command: string): void {
   assert.equal(answer.status, 200, `${command}: ${answer.body}`)
 }
 
+const SWITCHES = ['--with-registry-auth', '--no-resolve-image', '--force']
 const FLAGS = Object.assign({}, ...ADVISED_COMMANDS.map(({ flags }) => flags))

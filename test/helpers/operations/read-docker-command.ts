@@ -48,7 +48,7 @@ function readPart(command: string, cluster: Cluster): readonly Operation[] | nul
       if (names.length === 1) return [{ kind: 'resume-update', ...onService(target) }]
       if (names[0] === '--force') return [{ kind: 'force-update', ...onService(target) }]
       const image = names[names.indexOf('--image') + 1] ?? ''
-      return names.includes('--image') && !names.includes('--update-order')
+      return names.includes('--image') && !names.includes('--update-order') && !names.includes('--constraint-add')
         ? [{ kind: 'change-image', ...onService(target), image }]
         : null
     }

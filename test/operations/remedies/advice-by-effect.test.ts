@@ -310,8 +310,8 @@ describe('a single replica with a volume', () => {
       .state()
       .swarm.journal.map(entry => describeEntry(entry).text)
       .join('\n')
-    assert.equal(events.match(/db may have started without its data/g).length, 1)
-    assert.doesNotMatch(events, /stayed on w2|moved back/)
+    assert.doesNotMatch(events, /stayed on w2|moved back|may have started/)
+    assert.deepEqual(events.match(/db moved .*/g), ['db moved to w2, its volume stayed on w1'])
   })
 
   test('returns to an earlier node with a yellow note, but leaves its home with a red one', async t => {

@@ -78,10 +78,9 @@ describe('a bad update gets its rollback first', () => {
     const tie = template =>
       Object.assign(template.Placement, { Constraints: [`node.id==${seen.swarm.tasks('app')[0].NodeID}`] })
     setBehaviour(seen, 'shop/app:2', {})
-    assertFirstCommand(
-      look(update(seen, 'app', tie, withImage('shop/app:2'), limitTo(20 * MIB)).pass(60, 10)),
-      ROLLBACK,
-    )
+    const { commands, hasKey } = look(update(seen, 'app', tie, withImage('shop/app:2'), limitTo(20 * MIB)).pass(60, 10))
+    assert.match(commands[0], /--image shop\/app:1 --limit-memory 0 .* --constraint-add node\.hostname==node\d app$/)
+    assert.deepEqual([commands[1], hasKey], [ROLLBACK, true])
   })
 
   test('also if a service on its network is stopped during its slow loop', t => {

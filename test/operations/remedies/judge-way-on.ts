@@ -83,7 +83,7 @@ export const judgeWayBack = (swarm, cluster, count) =>
         ...readDoctor(view, Name).map(({ commands }) => commands),
       ].flatMap(commands => {
         const first = commands.find(changesSwarm) ?? ''
-        if (!isUpdate(first)) return []
+        if (!isUpdate(first) || isTiedRollback(swarm, Name, first)) return []
         const exception = findException(swarm, Name, first)
         if (exception === null) return `${nameView(view)} overwrites the rollback by: ${first}`
         count(`exception: ${exception}`)
@@ -91,6 +91,17 @@ export const judgeWayBack = (swarm, cluster, count) =>
       }),
     )
   })
+
+/** Whether the command ties the service to a node, and repairs it as the rollback does. */
+const isTiedRollback = (swarm, name, command) =>
+  command.includes('--constraint-add') &&
+  isSteady(
+    continueCopy(swarm, copy => {
+      if (copy.log.hasClient) copy.simulator.inject({ kind: 'machine', machine: 'node3', action: 'start' })
+      applyCommand(copy, command)
+    }),
+    name,
+  )
 
 function findException(swarm, name, command) {
   const { Spec, PreviousSpec } = swarm.call('GET', `/services/${name}`).value

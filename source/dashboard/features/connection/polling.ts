@@ -296,6 +296,7 @@ export function clusterOptionsOf(state: State): ClusterOptions {
     lastNodeNames: taskHistory.nodeNames,
     lastNetworks: knownNetworksOf(state),
     deletedTasks: taskHistory.services,
+    rememberedTasks: taskHistory.remembered,
     lastTasksByService: reading?.cluster.tasksByService,
     zoneLabel: state.ui.preferences.zoneLabel,
     previous: reading?.cluster ?? null,

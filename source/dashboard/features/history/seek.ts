@@ -293,7 +293,13 @@ function buildMomentCluster(api: ApiReading, history: TaskHistory, state: State)
   const cache = clusterCacheOf(api, zoneLabel)
   cache.cluster ??= buildCluster(
     readSnapshot({ ...api, sharedPaths, restartedTaskIds }, previous?.snapshot, task => recallTask(history, task)),
-    { zoneLabel, previous, lastNodeNames: history.nodeNames, deletedTasks: history.services },
+    {
+      zoneLabel,
+      previous,
+      lastNodeNames: history.nodeNames,
+      deletedTasks: history.services,
+      rememberedTasks: history.remembered,
+    },
   )
   return cache.cluster
 }

@@ -15,7 +15,13 @@ import { nameJoinedNodes } from '../../state/journal.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 import { updateStatusTimes } from '../../state/status-times.ts'
-import { addGap, type TaskHistory, updateTaskHistory, withObservedHistory } from '../../state/task-history.ts'
+import {
+  addGap,
+  ONLY_REMEMBERED_TASKS,
+  type TaskHistory,
+  updateTaskHistory,
+  withObservedHistory,
+} from '../../state/task-history.ts'
 import { addReadingToTrends } from '../../state/trends.ts'
 import { withoutEarlyReading } from '../connection/early-reading.ts'
 import { findHostsIfManagersChanged } from '../connection/find-hosts.ts'
@@ -63,12 +69,13 @@ export function onReadingReceived(
   return andThen(follow(finishReading(updated), state, cluster), findHostsIfManagersChanged)
 }
 
-/** Without a history, no tasks are compared. The absences of nodes are still needed: they show a node that keeps failing. */
+/** A program without a history still needs to find left data, and a node that keeps failing. */
 function extendHistory(
   { swarm, settings: { intervalMs, hasHistory = true }, now }: State,
   { cluster, roundTripMs }: Reading,
 ): TaskHistory {
-  const previous = hasHistory ? (swarm.reading?.cluster ?? null) : null
+  const previous = swarm.reading?.cluster ?? null
+  if (!hasHistory) return updateTaskHistory(swarm.taskHistory, previous, cluster, ONLY_REMEMBERED_TASKS)
   const sinceLastMs = now - (swarm.reading?.receivedAt ?? now)
   const arrival = { link: swarm.polling.link, roundTripMs, sinceLastMs, intervalMs }
   const history = addGap(swarm.taskHistory, arrival, previous, cluster)

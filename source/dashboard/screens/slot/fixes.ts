@@ -26,11 +26,14 @@ import { findEarlierCrash, findEndedTask, findHeldUpTask } from './troubled-task
 export const listSlotFixes = memoize((context: SlotContext): readonly Remedy[] => {
   const { service, slot, cluster } = context
   const missing = findMissingData(slot, cluster)
-  const dataSteps = missing === null ? [] : listDataRecoverySteps(missing, cluster)
+  const advice = listAdvice(context)
+  // A way back with a constraint returns the slot to its data too. The constraint alone would overwrite that way back.
+  const isReturning = advice.some(({ effect, changes }) => effect === 'tie' && changes.length > 0)
+  const dataSteps = missing === null || isReturning ? [] : listDataRecoverySteps(missing, cluster)
   return [
     ...findExtraTasks(context).flatMap(finding => findRemedies(finding, finding.subjects[0], cluster)),
     ...guardRemedies(dataSteps, cluster, { service, isTip: true }),
-    ...listAdvice(context),
+    ...advice,
   ]
 })
 

@@ -28,7 +28,9 @@ export function findDataLeftEvents(
   const histories = [before.serviceById.get(serviceId), entry].flatMap(one =>
     one === undefined ? [] : indexTasks(one),
   )
-  const known = new Map(histories.flatMap(({ tasksInSlot }) => tasksInSlot.get(slot) ?? []).map(one => [one.id, one]))
+  const remembered = after.rememberedTasks?.get(serviceId)?.get(slot) ?? []
+  const listed = histories.flatMap(({ tasksInSlot }) => tasksInSlot.get(slot) ?? [])
+  const known = new Map([...remembered, ...listed].map(one => [one.id, one]))
   const earlier = [...known.values()]
     .filter(other => other.createdAt < createdAt)
     .toSorted((one, other) => other.createdAt - one.createdAt)
@@ -52,12 +54,9 @@ export function findDataLeftEvents(
     const mayHaveMoved = isHistoryCut && earlier.some(hasFailed) && findEligibleNodes(service, after.nodes).length > 1
     return mayHaveMoved && !isRestart ? [{ ...event, from: '', isBack: false }] : []
   }
-  if (
-    isSameMachine(previous.nodeId, nodeId, after) ||
-    (isRestart && last.nodeId === nodeId) ||
-    predatesMounts(previous, task, mounts)
-  )
-    return []
+  const isLongLoop = previous !== last && !listed.includes(previous)
+  if (isRestart && (last.nodeId === nodeId || isLongLoop)) return []
+  if (isSameMachine(previous.nodeId, nodeId, after) || predatesMounts(previous, task, mounts)) return []
   // The stop has deleted the real predecessor.
   if (wasStopped(entry) && previous.createdAt < service.updatedAt) return []
   const isBack = worked.some(other => other.nodeId === nodeId)

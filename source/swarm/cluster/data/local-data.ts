@@ -4,7 +4,7 @@
  */
 
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { memoize } from '../../../basics/memoize.ts'
 import { DAY_MS, HOUR_MS } from '../../../basics/time-units.ts'
 import { isEvictedByNode } from '../../life/outcome.ts'
 import { guessStore } from '../../rules/data-folders.ts'
@@ -14,7 +14,7 @@ import type { Service } from '../../snapshot/service.ts'
 import { formatNodeName, type Task } from '../../snapshot/task.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../cluster.ts'
 import { findAllowedNodes } from '../placement/placement.ts'
-import { listKnownTasks } from '../updates/task-version.ts'
+import { listSlotHistory } from './remembered-tasks.ts'
 import { findHome, findHomeToKeep, isGap, listStays, type Stay, sumWorkMs, wasStopped } from './slot-home.ts'
 import { isPersistent, listOpenedVolumes } from './task-volumes.ts'
 
@@ -51,7 +51,8 @@ export type MissingData = {
 export function findMissingData(slot: Slot, cluster: Cluster): MissingData | null {
   const { liveTask, isRunning } = slot
   const entry = liveTask === null || !isRunning ? undefined : cluster.serviceById.get(liveTask.serviceId)
-  if (liveTask === null || entry?.service.mode.kind !== 'replicated' || !mayHaveLeftData(entry)) return null
+  if (liveTask === null || entry?.service.mode.kind !== 'replicated' || !mayHaveLeftData(slot, entry, cluster))
+    return null
   const { nodeId } = liveTask
   const stays = listStaysOfSlot(slot, entry, cluster)
   const move = findLastMove(stays, nodeId, cluster)
@@ -65,7 +66,9 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   if (choice === null || (choice.evidence === 'visited' && entry.desired > 1)) return null
   const dataMounts = listOpenedVolumes(entry.service, { slot: slot.number, nodeId: choice.dataNode.node.id }, cluster)
   const ranHereBeforeMove = (task: Task) => task.nodeId === nodeId && hasRun(task) && task.createdAt < move.movedAt
-  const wasOtherSlotHere = entry.slots.some(other => other.key !== slot.key && other.tasks.some(ranHereBeforeMove))
+  const wasOtherSlotHere = entry.slots.some(
+    other => other.key !== slot.key && listSlotHistory(other, entry, cluster).some(ranHereBeforeMove),
+  )
   // If another slot ran on this node before, the volumes that they share already have data.
   const mounts = dataMounts.filter(({ isPerSlot }) => isPerSlot || !wasOtherSlotHere)
   if (mounts.length === 0) return null
@@ -85,21 +88,25 @@ export function isSameMachine(oneId: string, otherId: string, { nodeById }: Pick
   return one.hostname === other.hostname && one.address === other.address
 }
 
-/** Deleted tasks count only if they close all gaps, and show that the slot has never worked on another node. */
-export function listStaysOfSlot(slot: Slot, entry: ClusterService, cluster: Cluster): readonly Stay[] {
-  const mounts = findPersistentMounts(entry)
-  const listed = listStays(slot, entry, mounts, cluster)
-  if (!listed.some(isGap)) return listed
-  const tasks = groupKnownTasks(entry, cluster).get(slot.number) ?? []
-  if (tasks.length === slot.tasks.length) return listed
-  const known = listStays({ ...slot, tasks }, entry, mounts, cluster)
-  return known.length === 1 && !known.some(isGap) ? known : listed
-}
+/** Remembered tasks count as if Swarm still listed them. */
+export const listStaysOfSlot = (slot: Slot, entry: ClusterService, cluster: Cluster): readonly Stay[] =>
+  listStays({ ...slot, tasks: listSlotHistory(slot, entry, cluster) }, entry, findPersistentMounts(entry), cluster)
 
-/** By the number of their slot. */
-const groupKnownTasks = memoizeLast((entry: ClusterService, cluster: Cluster) =>
-  Map.groupBy(listKnownTasks(entry, cluster), ({ slot }) => slot),
-)
+/**
+ * The node with the data of a single replica: the home that it should keep, or else the only node where it has worked long.
+ * `null` if the known tasks don't show one.
+ */
+export function findCertainDataNode(entry: ClusterService, cluster: Cluster): ClusterNode | null {
+  const slot = entry.slots.find(({ liveTask }) => liveTask !== null) ?? entry.slots.find(({ number }) => number === 1)
+  if (entry.desired !== 1 || slot === undefined) return null
+  const stays = listStaysOfSlot(slot, entry, cluster)
+  const homeId = findHomeToKeep(stays)
+  if (homeId !== null) return cluster.nodeById.get(homeId) ?? null
+  const [only, second] = new Set(
+    stays.flatMap(({ nodeId }) => (nodeId !== null && hasWorkedLong(stays, nodeId) ? nodeId : [])),
+  )
+  return second === undefined ? (cluster.nodeById.get(only ?? '') ?? null) : null
+}
 
 /** The last move from another node to `nodeId`. `null` if there is none, or if the slot has not yet worked there since. */
 function findLastMove(
@@ -160,23 +167,22 @@ const mayBeLong = ({ mostMs }: Stay): boolean => mostMs > LONG_STAY_MS
 const LONG_STAY_MS = HOUR_MS
 
 /**
- * A quick check before `findMissingData`: the service has local data, and a slot has moved. The stop of a stack deletes the
+ * A quick check for `findMissingData`: the service has local data, and the slot has moved. The stop of a stack deletes the
  * tasks that would show a move, so a service that was started again afterwards counts too.
  */
-export const mayHaveLeftData = memoize(
-  (entry: ClusterService): boolean =>
-    findPersistentMounts(entry).length > 0 && (wasStopped(entry) || entry.slots.some(hasChangedNode)),
-)
+const mayHaveLeftData = (slot: Slot, entry: ClusterService, cluster: Cluster): boolean =>
+  findPersistentMounts(entry).length > 0 && (wasStopped(entry) || hasChangedNode(listSlotHistory(slot, entry, cluster)))
 
-const hasChangedNode = ({ tasks }: Slot): boolean =>
-  new Set(tasks.filter(mayHaveOpenedVolumes).map(({ nodeId }) => nodeId)).size > 1
+const hasChangedNode = memoize(
+  (tasks: readonly Task[]): boolean => new Set(tasks.filter(mayHaveOpenedVolumes).map(({ nodeId }) => nodeId)).size > 1,
+)
 
 /** A container may have started after the last report of its node. */
 const mayHaveOpenedVolumes = (task: Task): boolean => hasRun(task) || task.containerId !== ''
 
 /** Whether each slot with a task on the node has had only short stays there, and is back at its known home. */
 export function hasOnlyStayedBriefly(entry: ClusterService, nodeId: string, cluster: Cluster): boolean {
-  const slots = entry.slots.filter(({ tasks }) => tasks.some(task => task.nodeId === nodeId))
+  const slots = entry.slots.filter(slot => listSlotHistory(slot, entry, cluster).some(task => task.nodeId === nodeId))
   const isBackHome = (slot: Slot): boolean => {
     const stays = listStaysOfSlot(slot, entry, cluster)
     const homeId = findHome(stays)?.nodeId

@@ -127,12 +127,18 @@ function listPeriods(
   return [{ nodeId: task.nodeId, since: start.earliest, leastMs, mostMs }, ...gap]
 }
 
-/** Whether a task that ran for `runMs` has not worked. After a crash, a task that runs or was stopped would probably fail too. */
-export const isFalseStart = (task: Task, previous: Task | undefined, runMs: number, kind: ServiceKind): boolean =>
-  runMs < MINUTE_MS && [task, previous].some(one => one !== undefined && hasCrashed(one, kind) && !isEvicted(one))
+/**
+ * Whether a task that ran for `runMs` has not worked. After a crash of its version, a task that runs or was stopped would
+ * probably fail too.
+ */
+export function isFalseStart(task: Task, previous: Task | undefined, runMs: number, kind: ServiceKind): boolean {
+  const tries = previous?.template.unforcedVersion === task.template.unforcedVersion ? [task, previous] : [task]
+  return runMs < MINUTE_MS && tries.some(one => hasCrashed(one, kind) && !isEvicted(one))
+}
 
-/** False if the node has connected again and reported the task with a new time, or if Swarm has orphaned the task. */
+/** False if the node has connected again and reported the end with a new time, or if Swarm has orphaned the task. */
 function hasReliableEndTime({ nodeId, state, updatedAt }: Task, { nodeById }: Cluster): boolean {
+  if (state === 'running') return true
   const nodeChangedAt = nodeById.get(nodeId)?.node.updatedAt ?? updatedAt
   return state !== 'orphaned' && nodeChangedAt < updatedAt - MAX_REPORT_DELAY_MS
 }

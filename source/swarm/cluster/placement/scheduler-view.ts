@@ -76,8 +76,11 @@ export const viewNodes = ({ serviceById }: ServiceIndex): SchedulerView<ClusterN
   listVolumeUsers: () => [],
 })
 
-/** Whether a task fits on a node without the tasks in `ending`. It needs no other service, so slots can be built with it. */
-export function fitsWithout(ending: readonly Task[], task: Task, service: Service, entry: ClusterNode): boolean {
+/**
+ * Whether a task, or a new one of the service, fits on a node without the tasks in `ending`. It needs no other service, so
+ * slots can be built with it.
+ */
+export function fitsWithout(ending: readonly Task[], task: Task | null, service: Service, entry: ClusterNode): boolean {
   const tasks = entry.tasks.filter(one => !ending.includes(one))
   const { findObstacle } = preparePipeline(readTaskNeeds(service, task, NO_SERVICES), viewNodes(NO_SERVICES))
   return findObstacle({ ...entry, tasks, reserved: sumReservations(tasks) }) === null

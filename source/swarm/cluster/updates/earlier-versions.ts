@@ -17,6 +17,7 @@ import { hasTaskStuckOnError } from '../slots/down-reason.ts'
 import { NEW_LOOP_CRASHES, PROVING_RUN, UPDATE_PROOF } from '../slots/stability.ts'
 import { mayPeerHaveBeenDown } from './down-peers.ts'
 import {
+  createWantedFilter,
   hasOnlyMoreMemory,
   listKnownTasks,
   listPreviousTasks,
@@ -64,6 +65,15 @@ export function hasPreviousVersionCrashed(entry: ClusterService, cluster: Cluste
   const lastCrash = selectOwnCrashes(tasks, entry).slice(-1)
   const later = tasks.slice(tasks.findLastIndex(task => lastCrash.includes(task)) + 1)
   return findLastWork(later, lastCrash, cluster.snapshot.takenAt, PROVING_RUN.afterCrash) === 0
+}
+
+/** Whether the last update has left a version that only failed, or has returned to the version before that one. */
+export function hasLeftBrokenVersion(entry: ClusterService, cluster: Cluster): boolean {
+  if (judgePreviousVersion(entry, cluster) === 'failed') return true
+  const [firstTry] = listPreviousTasks(entry, cluster).toSorted(byCreation)
+  if (firstTry === undefined) return false
+  const isWanted = createWantedFilter(entry)
+  return listKnownTasks(entry, cluster).some(task => isWanted(task) && task.createdAt < firstTry.createdAt)
 }
 
 const byCreation = (one: Task, other: Task): number => one.createdAt - other.createdAt

@@ -8,7 +8,7 @@ import { isRollbackState } from '../../rules/update-states.ts'
 import { diffSpecs, type SettingChange, whyNothingDiffers } from '../../snapshot/diff-specs.ts'
 import type { Mount } from '../../snapshot/mount.ts'
 import { asObject } from '../../snapshot/read-field.ts'
-import { isJob, readService, type Service } from '../../snapshot/service.ts'
+import { isJob, readServiceVersion, type Service } from '../../snapshot/service.ts'
 import type { Task } from '../../snapshot/task.ts'
 import type { Cluster, ClusterService } from '../cluster.ts'
 
@@ -99,10 +99,7 @@ const findHiddenUpdate = memoize((service: Service): number => {
 
 /** The service with its previous spec. */
 export const readPreviousVersion = memoize(
-  (service: Service): Service => ({
-    ...readService({ ID: service.id, Spec: service.specs.previous as ApiServiceSpec }),
-    ports: service.ports,
-  }),
+  (service: Service): Service => readServiceVersion(service.id, service.specs.previous as ApiServiceSpec),
 )
 
 /** Whether the two versions have the same tasks. In a recording, values that were left out may differ. */
@@ -129,6 +126,10 @@ export function hasOnlyMoreMemory(service: Service): boolean {
 /** Whether the tasks of the last update have no other change than their image. */
 export const hasOnlyNewImage = (service: Service): boolean =>
   hasOnlyChanged(service, template => ({ ...template, ContainerSpec: { ...template.ContainerSpec, Image: '' } }))
+
+/** Whether the tasks of the last update have no other change than their constraints. */
+export const hasOnlyNewConstraints = (service: Service): boolean =>
+  hasOnlyChanged(service, template => ({ ...template, Placement: { ...template.Placement, Constraints: [] } }))
 
 /** Whether the present and the previous tasks are equal, apart from force updates and the settings that `mask` overwrites. */
 function hasOnlyChanged(service: Service, mask: (template: ApiTaskSpec) => ApiTaskSpec): boolean {
