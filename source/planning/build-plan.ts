@@ -1,7 +1,9 @@
 import { memoize } from '../basics/memoize.ts'
 import { compareNaturally } from '../basics/text.ts'
+import { explainUnsafeSettings, isGuardedDatabase } from '../operations/data/unsafe-databases.ts'
 import type { Operation } from '../operations/operation.ts'
 import type { Plan, PlannedLeaderChange, PlannedShortage, PlannedUpdate } from '../operations/plan/plan.ts'
+import type { Risk } from '../operations/risks/risk.ts'
 import { withTag } from '../simulator/state/images.ts'
 import { isLiveTask, isTaskBefore, type StoredTask, slotKey, type UpdateStatus } from '../simulator/state/objects.ts'
 import { tasksOfService } from '../simulator/state/store.ts'
@@ -14,8 +16,8 @@ import { listVoterIds } from './copied-quorum.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 import { findMoves, type NodeNames, type SimulationRuns, toPlannedNode } from './find-moves.ts'
 import { findNewSharedData } from './new-shared-data.ts'
-import { readUpdateState } from './read-copy.ts'
-import { readStoredService } from './service-kinds.ts'
+import { readCluster, readUpdateState } from './read-copy.ts'
+import { readSpec, readStoredService } from './service-kinds.ts'
 import type { SimulationRun } from './simulate-operations.ts'
 import { measureTaskTimes } from './task-times.ts'
 import {
@@ -54,6 +56,7 @@ export function buildPlan(
     missingObjects: findMissingObjects(run),
     newSettings: readNewSettings(run),
     sharedData: findNewSharedData(run.copy, effects.moves),
+    newDatabaseRisks: findNewDatabaseRisks(run),
     updates: findUpdateResults(runs, baseline),
     quorum: run.quorum,
     leaderChange: findNewLeader(run, nodeNames),
@@ -67,6 +70,17 @@ export function buildPlan(
 function readNewSettings({ copy, changedServiceIds }: SimulationRun): ReadonlyMap<string, Service> {
   const services = [...changedServiceIds].flatMap(id => copy.swarm.services[id] ?? [])
   return new Map(services.map(service => [service.id, readStoredService(service)]))
+}
+
+function findNewDatabaseRisks({ copy }: SimulationRun): readonly Risk[] {
+  const created = Object.values(copy.swarm.services).filter(
+    ({ id, spec }) => !Object.hasOwn(copy.initial.services, id) && isGuardedDatabase(readSpec(spec)),
+  )
+  if (created.length === 0) return []
+  const after = readCluster(copy)
+  return created
+    .flatMap(({ id }) => after.serviceById.get(id) ?? [])
+    .flatMap(entry => explainUnsafeSettings(entry, after))
 }
 
 /** Returns the changed services that keep their tasks, although one of them keeps failing. */

@@ -2,11 +2,12 @@ import type { Plan } from '../operations/plan/plan.ts'
 import { matchesConstraints } from '../simulator/scheduler/filters.ts'
 import { isLiveTask, type StoredService } from '../simulator/state/objects.ts'
 import { findSharedData, type SharedData } from '../swarm/cluster/data/shared-data.ts'
+import { listVolumesWithIgnoredOptions } from '../swarm/cluster/data/volume-options.ts'
 import { guessStore } from '../swarm/rules/data-folders.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
-import type { Service } from '../swarm/snapshot/service.ts'
+import { readService, type Service } from '../swarm/snapshot/service.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
-import { readSpec, readStoredService } from './service-kinds.ts'
+import { readSpec } from './service-kinds.ts'
 
 type Objects = SwarmCopy['initial']
 
@@ -20,18 +21,26 @@ export function findNewSharedData({ initial, swarm }: SwarmCopy, moves: Plan['mo
     Object.values(services)
       .filter(({ spec }) => guessStore(readSpec(spec).image) !== null)
       .toSorted((one, other) => Number(isChanged(other)) - Number(isChanged(one)))
-      .map(readStoredService)
+      .map(readWithPreviousSpec)
   const [before, after] = [listStores(initial), listStores(swarm)]
+  const possible = findSharedData(after, ({ id }) => listAllowedIds(id, swarm))
   const later = subtract(
-    findSharedData(after, ({ id }) => listAllowedIds(id, swarm)),
+    possible,
     findSharedData(before, ({ id }) => listAllowedIds(id, initial)),
   )
+  // A new device for the same volume looks like a repair, but is none.
+  const keepsOptions = (next: Service): boolean =>
+    before.some(old => old.id === next.id && listVolumesWithIgnoredOptions(old, next).length > 0)
+  const kept = possible.filter(({ hasOldOptions, services }) => hasOldOptions && services.some(keepsOptions))
   const now = subtract(
     findSharedData(after, ({ id }) => [...listTargets(id), ...listUsedIds(id, swarm)]),
     findSharedData(before, ({ id }) => listUsedIds(id, initial)),
   )
-  return [...new Map([...later, ...now].map(shared => [shared.place, shared])).values()]
+  return [...new Map([...kept, ...later, ...now].map(shared => [shared.place, shared])).values()]
 }
+
+const readWithPreviousSpec = ({ id, spec, previous }: StoredService): Service =>
+  readService({ ID: id, Spec: spec, ...(previous !== null && { PreviousSpec: previous.spec }) })
 
 /** Keeps the data that gets another service, or whose services certainly meet only afterwards. */
 const subtract = (after: readonly SharedData[], before: readonly SharedData[]): readonly SharedData[] =>

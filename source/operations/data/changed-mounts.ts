@@ -19,7 +19,7 @@ import {
   selectMounted,
 } from '../../swarm/cluster/data/store-data.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/data/task-volumes.ts'
-import { listVolumesWithOtherOptions, locateSource } from '../../swarm/cluster/data/volume-options.ts'
+import { listVolumesWithIgnoredOptions, locateSource } from '../../swarm/cluster/data/volume-options.ts'
 import { hasServiceRun } from '../../swarm/cluster/placement/replacement.ts'
 import { readPreviousVersion } from '../../swarm/cluster/updates/task-version.ts'
 import { findMajorVersion, haveOtherMajorVersions } from '../../swarm/rules/data-folders.ts'
@@ -180,23 +180,15 @@ const describe = (create: typeof danger, kind: RiskKind, clause: string, { entry
   clause,
 })
 
-/** A return to the previous options needs no warning, because the nodes still have those. */
-function explainIgnoredOptions(entry: ClusterService, next: Service): readonly Risk[] {
-  const { service } = entry
-  const previous = service.hasPreviousSpec ? readPreviousVersion(service) : service
-  const isReturn = (name: string): boolean =>
-    previous.template.mountSources.includes(name) && !listVolumesWithOtherOptions(previous, next).includes(name)
-  return listVolumesWithOtherOptions(service, next)
-    .filter(name => !isReturn(name))
-    .map(name =>
-      createClauseRisk(
-        'warning',
-        'old-options',
-        service,
-        `nodes that have the volume ${name} keep its old options: give it a new name`,
-      ),
-    )
-}
+const explainIgnoredOptions = ({ service }: ClusterService, next: Service): readonly Risk[] =>
+  listVolumesWithIgnoredOptions(service, next).map(name =>
+    createClauseRisk(
+      'warning',
+      'old-options',
+      service,
+      `nodes that have the volume ${name} keep its old options: give it a new name`,
+    ),
+  )
 
 /** The mount of the next version that has files of this one. */
 function findSuccessor(mount: Mount, update: Update): Mount | undefined {

@@ -65,6 +65,7 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
     ...planned.flatMap(({ data, moves }) => explainStoppedTasks(data, moves, plan)),
     ...planned.flatMap(({ data, moves }) => (leavesTaskFolder(data, moves, plan) ? explainTaskFolder(data) : [])),
     ...(plan.sharedData ?? []).flatMap(explainSharedData),
+    ...(plan.newDatabaseRisks ?? []),
   ]
 }
 
@@ -267,7 +268,13 @@ function explainPlannedSharing(
 ): readonly Risk[] {
   const { id, nodes, slots, isSharing } = data
   const mounts = plan.newSettings?.get(id)?.mounts ?? cluster.serviceById.get(id)?.service.mounts ?? []
-  const keptIds = new Set(nodes.flatMap(({ nodeId, tasks }) => (tasks > countLeaving(nodeId, moves) ? nodeId : [])))
+  // A retry may have got another node since the plan. It is replaced there too.
+  const replacedIds = (cluster.serviceById.get(id)?.slots ?? []).flatMap(({ key, liveTask }) =>
+    moves.some(({ slot }) => slot === key) ? (liveTask?.nodeId ?? []) : [],
+  )
+  const countGone = (nodeId: string): number =>
+    Math.max(countLeaving(nodeId, moves), replacedIds.filter(other => other === nodeId).length)
+  const keptIds = new Set(nodes.flatMap(({ nodeId, tasks }) => (tasks > countGone(nodeId) ? nodeId : [])))
   const isKept = ({ nodeId }: NodeIdentity): boolean => keptIds.has(nodeId)
   const wasShared = isSharing && data.persistentMounts.some(isWrittenByAll)
   const arrivals = listArrivals(moves).filter(({ slot }) => !wasShared || !slots.some(one => one.slot === slot))

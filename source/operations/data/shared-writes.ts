@@ -85,14 +85,18 @@ const hasDatabase = (mounts: readonly Mount[], store: DataFolder | null): boolea
   mounts.some(({ target }) => target === selectMounted(store)?.mount.target)
 
 /** The risk belongs to the first service, which the change has brought to the data. */
-export function explainSharedData({ services, mount, isCertain }: SharedData): readonly Risk[] {
+export function explainSharedData({ services, mount, isCertain, isByDevice }: SharedData): readonly Risk[] {
   const [service, ...others] = services
   if (service === undefined) return []
   const names = formatList(others.map(({ name }) => name))
-  const clause = `${isCertain ? 'writes' : 'may write'} to the same data as ${names}: two databases in ${formatMounts([mount])} can destroy it`
+  const advice = isByDevice ? `. Give it ${OWN_FOLDER}` : ''
+  const clause = `${isCertain ? 'writes' : 'may write'} to the same data as ${names}: two databases in ${formatMounts([mount])} can destroy it${advice}`
   const risk = { ...danger('shared-writes', service, `${service.name} ${clause}`), clause, isCertain }
   return [rateStoreHarm(risk, services.some(acceptsDataLoss))]
 }
+
+/** A node that has a volume ignores its new device. */
+export const OWN_FOLDER = 'its own folder, and its volume a new name'
 
 /**
  * A task that waits for the limit per node starts as soon as any old task is told to stop, whatever the order.

@@ -4,6 +4,7 @@ import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Tolerance } from '../consequences/tolerance.ts'
 import type { Operation } from '../operation.ts'
 import type { ResultDetail } from '../progress/result-detail.ts'
+import type { Risk } from '../risks/risk.ts'
 
 /** The effects of operations, found by running them in a simulated copy of the swarm. Names are for display only. */
 export type Plan = {
@@ -28,6 +29,8 @@ export type Plan = {
   readonly newSettings?: ReadonlyMap<string, Service>
   /** The data that several stores may write to afterwards, but not before. A changed service comes first in each. */
   readonly sharedData?: readonly SharedData[]
+  /** The risks of the databases that the operations create. */
+  readonly newDatabaseRisks?: readonly Risk[]
   /** Results of the updates that the operations start. */
   readonly updates: readonly PlannedUpdate[]
   readonly quorum: { readonly before: Tolerance; readonly during: Tolerance; readonly after: Tolerance }

@@ -10,11 +10,12 @@ import type { Finding, FindingOf } from '../../swarm/doctor/finding.ts'
 import { findServiceId, type Subject } from '../../swarm/doctor/subject.ts'
 import { DEFAULT_HISTORY_LIMIT } from '../../swarm/rules/history-limit.ts'
 import { formatNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
+import { OWN_FOLDER } from '../data/shared-writes.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { formatDockerCommand } from '../operation.ts'
 import { guardRemedies } from './guard-remedies.ts'
 import { correctUnknownKey, followRenamedNode } from './remedies-for-constraint.ts'
-import { listDataRecoverySteps } from './remedies-for-data.ts'
+import { listDataRecoverySteps, remediesForUnsafeDatabase } from './remedies-for-data.ts'
 import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
   remediesForDeadManager,
@@ -141,7 +142,12 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'run-overdue':
       return [forceUpdate('Start it now', finding.service)]
     case 'shared-data':
-      return [manualRemedy('other', 'Stop all but one of them. Then check the data, or restore a backup')]
+      return [
+        manualRemedy('other', 'Stop all but one of them. Then check the data, or restore a backup'),
+        manualRemedy('other', `If you need them all, give each ${OWN_FOLDER}`),
+      ]
+    case 'unsafe-database':
+      return entry === undefined ? [] : remediesForUnsafeDatabase(entry, cluster)
     case 'shared-name':
       return [
         manualRemedy(

@@ -6,6 +6,7 @@ import type { DiagnosisContext, Finding } from '../../swarm/doctor/finding.ts'
 import { listSwarmProblems, type SwarmProblem } from '../../swarm/doctor/verdict.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { AdviceReport } from '../../swarm/status-report.ts'
+import { checkUnsafeDatabases } from '../data/unsafe-databases.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { checkIdleNodes } from '../rebalance/idle-nodes.ts'
 import { checkMixedVersions } from '../secrets/mixed-versions.ts'
@@ -58,14 +59,18 @@ function reportFinding(finding: Finding, cluster: Cluster): Advice {
 
 /**
  * Calls `diagnose` with the operators of all nodes in maintenance, which it reads from the labels of the nodes. Adds the
- * tip about versions of secrets, and the tip to rebalance, unless a maintenance is about to move the tasks again.
+ * tips about versions of secrets and about databases, and the tip to rebalance, unless a maintenance is about to move the tasks again.
  */
 export function diagnoseWithMaintenance(
   cluster: Cluster,
   context: Omit<DiagnosisContext, 'maintainedBy'>,
 ): readonly Finding[] {
   const maintainedBy = findOperators(cluster.snapshot.nodes)
-  const tips = [...checkMixedVersions(cluster), ...(maintainedBy.size > 0 ? [] : checkIdleNodes(cluster))]
+  const tips = [
+    ...checkMixedVersions(cluster),
+    ...checkUnsafeDatabases(cluster),
+    ...(maintainedBy.size > 0 ? [] : checkIdleNodes(cluster)),
+  ]
   return diagnose(cluster, { ...context, maintainedBy }, tips)
 }
 

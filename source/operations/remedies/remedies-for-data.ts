@@ -1,16 +1,20 @@
+import { assertNever } from '../../basics/assert-never.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import {
   findPersistentMounts,
   formatMountName,
   isOnlyCache,
   type MissingData,
 } from '../../swarm/cluster/data/local-data.ts'
+import { findTaskFolder } from '../../swarm/cluster/data/store-data.ts'
 import { isWorkerEntry } from '../../swarm/cluster/placement/node-bindings.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
-import { listReturnSteps, manualRemedy, type Proposal, tieRemedy } from './remedy.ts'
+import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
+import { findUnsafeSettings, findVolumeTarget } from '../data/unsafe-databases.ts'
+import { listReturnSteps, manualRemedy, type Proposal, tieRemedy, updateRemedy } from './remedy.ts'
 
 /** Lists the steps that bring a service back to its home, the node with its data. If that is uncertain, the user has to find it. */
 export function listDataRecoverySteps(missing: MissingData, cluster: Cluster): readonly Proposal[] {
@@ -56,4 +60,28 @@ function formatSizeCommand(mounts: readonly Mount[]): string {
   if (volumes.length === 0) return formatShellCommand(measure, sources)
   const findFolders = formatShellCommand(['docker', 'volume', 'inspect', '-f', '{{.Mountpoint}}'], volumes)
   return `${findFolders} | xargs ${formatShellCommand(measure)}`
+}
+
+export const SAVE_DATA = 'Save its data from the running task'
+
+/** Only the order of updates can change without a new task, so only that fix has a command. */
+export function remediesForUnsafeDatabase(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
+  const { service } = entry
+  return findUnsafeSettings(entry, cluster).map(setting => {
+    switch (setting) {
+      case 'no-volume':
+        return manualRemedy('other', `${SAVE_DATA}, then give it a named volume at ${findVolumeTarget(service)}`)
+      case 'no-hostname': {
+        const hostname = findTaskFolder(entry)?.hostname ?? null
+        const keep = `Give it the hostname ${hostname}, which names its data folder now, ${ALSO_AT_SOURCE}`
+        return manualRemedy('other', hostname === null ? `${SAVE_DATA}, then give it a fixed hostname` : keep)
+      }
+      case 'start-first': {
+        const update = { flags: ['--update-order', 'stop-first'], tasks: 'kept' } as const
+        return updateRemedy('other', `Stop the old task first, ${ALSO_AT_SOURCE}`, service, update, cluster)
+      }
+      default:
+        return assertNever(setting)
+    }
+  })
 }

@@ -27,6 +27,7 @@ import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
 import { FOLLOW_HOST_PORT } from '../data/moved-bindings.ts'
 import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
 import { readLock } from '../maintenance/lock.ts'
+import { SAVE_DATA } from './remedies-for-data.ts'
 import {
   asAlternative,
   describeUpdateOf,
@@ -137,10 +138,7 @@ function offerTie(entry: ClusterService, cluster: Cluster): readonly Proposal[] 
 function remedyForSecondReplica(entry: ClusterService, cluster: Cluster): Proposal {
   const { service } = entry
   if (findNodeLocalMounts(service).length === 0 && mayKeepDataInTasks(service))
-    return manualRemedy(
-      'other',
-      'Save its data from the running task, then give it a named volume: each new task probably starts empty',
-    )
+    return manualRemedy('other', `${SAVE_DATA}, then give it a named volume: each new task probably starts empty`)
   const shared = service.mounts.filter(
     ({ type, isReadOnly, dataAfterMove }) =>
       !isReadOnly && (type === 'volume' || type === 'cluster' || dataAfterMove === 'shared'),

@@ -3,6 +3,7 @@ import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/c
 import { acceptsDataLoss } from '../../swarm/cluster/data/accepted-risk.ts'
 import {
   hasImage,
+  hasJustRunImage,
   type Inventory,
   isPrivateImage,
   isPullFailing,
@@ -24,7 +25,7 @@ export function findInventoryRisks(
   inventory: Inventory,
 ): readonly Risk[] {
   const risks = linkMoves(moves, cluster).flatMap(move => [
-    ...checkImage(move, inventory),
+    ...checkImage(move, cluster, inventory),
     ...checkData(move, inventory),
   ])
   return [...risks.filter(isConfirmed), ...mergeSuspicions(risks)]
@@ -75,10 +76,15 @@ const linkMoves = (moves: readonly ServiceMove[], { serviceById, nodeById }: Clu
     return entry === undefined ? [] : { entry, from: link(from), to: link(to), fallback: link(fallback), ...facts }
   })
 
-function checkImage({ entry, from, to, fallback, keepsTask }: LinkedMove, inventory: Inventory): readonly Risk[] {
+function checkImage(
+  { entry, from, to, fallback, keepsTask }: LinkedMove,
+  cluster: Cluster,
+  inventory: Inventory,
+): readonly Risk[] {
   const { name, image } = entry.service
   if (!isPullFailing(image, inventory)) return []
-  const has = (node: ClusterNode): boolean | null => hasImage(node, image, inventory)
+  const has = (node: ClusterNode): boolean | null =>
+    hasImage(node, image, inventory) ?? (hasJustRunImage(node, entry, cluster) || null)
   const others = to.filter(node => has(node) !== true)
   if (others.length === 0) return []
   if (isPrivateImage(image, inventory)) {

@@ -66,6 +66,8 @@ export const RISK_COLOURS = {
   'may-miss-data': 'yellow',
   /** The next task starts while the old one still writes to its data, if that one needs over a minute to stop. */
   'slow-stop': 'yellow',
+  /** The settings of a new database let a later restart or update harm its data. */
+  'unsafe-database': 'yellow',
   /** Constraints that kept a service with its data or its host port allow more nodes afterwards. */
   untied: 'yellow',
   /** Only one node can run the service afterwards. */

@@ -81,7 +81,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ...describe(['loses-rollback'], () => warning('update', "a rollback can't return to the earlier spec afterwards")),
     ...describe(['data-unreadable', 'data-misplaced', 'data-abandoned', 'data-deleted'], formatDataRisk),
     ...describe(['shared-writes', 'tolerated-loss', 'may-miss-data', 'slow-stop'], formatDataRisk),
-    ...describe(['image-volume', 'no-volume'], formatDataRisk),
+    ...describe(['image-volume', 'no-volume', 'unsafe-database'], formatDataRisk),
     ...describe(['old-options'], warnOf('update')),
     ...describeRisks(listDataRisks(effects, context), formatDataRisk).slice(0, 1),
     ...describe(['port-moves'], risk => (risk.weight === 'info' ? null : warning('port', clauseOf(risk)))),

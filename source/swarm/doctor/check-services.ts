@@ -90,10 +90,10 @@ export function checkSharedData({ services }: JoinedParts): readonly CheckResult
       runningTasks.map(({ nodeId }) => nodeId),
     )
   const all = services.map(({ service }) => service)
-  return findSharedData(all, listNodeIds).flatMap(({ place, mount, services: writers }) =>
+  return findSharedData(all, listNodeIds).flatMap(({ place, mount, services: writers, hasOldOptions }) =>
     groupIntoFinding(
       writers.map(service => serviceSubject({ service })),
-      { id: `shared-data ${place}`, kind: 'shared-data', severity: 'advice', source: mount.source },
+      { id: `shared-data ${place}`, kind: 'shared-data', severity: 'advice', source: mount.source, hasOldOptions },
     ),
   )
 }
@@ -155,9 +155,15 @@ export const SERVICE_EXPLANATIONS = {
     text: `${formatSubjects(subjects, 'service', 'has', 'have')} an older version than ${newVersion}`,
     why: `${newVersion} is in use in ${formatNames(renewed)}, so a rotation may be unfinished. Keep the old content valid until it is done`,
   }),
-  'shared-data': ({ source, subjects }) => ({
-    text: `${formatCount(subjects.length, 'database')} write to the same data in ${source}`,
-    why: 'That can destroy it. Without --prune, a service that is renamed in a stack file also runs under its old name',
+  'shared-data': ({ source, subjects, hasOldOptions }) => ({
+    text: `${formatCount(subjects.length, 'database')} ${hasOldOptions ? 'may still ' : ''}write to the same data in ${source}`,
+    why: hasOldOptions
+      ? 'That can destroy it. A node that has a volume keeps its old options'
+      : 'That can destroy it. Without --prune, a service that is renamed in a stack file also runs under its old name',
+  }),
+  'unsafe-database': ({ subjects }) => ({
+    text: formatSubjects(subjects, 'database', 'can lose its data', 'can lose their data'),
+    why: 'A crash, a reboot or a deploy replaces a task without a confirmation',
   }),
   'shared-name': ({ name, network, subjects }) => ({
     text: `${formatCount(subjects.length, 'database')} answer to the name ${name} on ${network ?? 'one network'}`,

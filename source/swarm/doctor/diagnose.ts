@@ -169,6 +169,7 @@ const RANKS = [
   ['node-down', 'network-fault'],
   ['node-flapping', 'engine-restarted', 'agent-stuck', 'agent-was-stuck', 'data-left', 'low-disk', 'rotation-waits'],
   ['shared-data'],
+  ['unsafe-database'],
   ['shared-name'],
   ['mixed-versions'],
   // The overview often has one row for tips, and the tips below about the managers can stay for years.

@@ -201,7 +201,9 @@ type FindingData =
   /** The label `swarmtop.keeps-running` is neither `true` nor `false`. */
   | { readonly kind: 'invalid-label'; readonly value: string }
   /** The subjects are well-known stores that run on one volume or path. */
-  | { readonly kind: 'shared-data'; readonly source: string }
+  | { readonly kind: 'shared-data'; readonly source: string; readonly hasOldOptions: boolean }
+  /** The `detail` of each service says what its settings do to its data. */
+  | { readonly kind: 'unsafe-database' }
   /** The subjects are well-known stores of different stacks. `network`: `null` if the networks were not read. */
   | { readonly kind: 'shared-name'; readonly name: string; readonly network: string | null }
   /** `services`: the names of those without a reservation or limit, by the ID of the manager. */

@@ -49,6 +49,7 @@ export const ADVISED_COMMANDS: readonly AdvisedCommand[] = [
       '--update-parallelism': set('UpdateConfig.Parallelism', Number),
     },
   },
+  { pattern: /^docker service update --update-order stop-first \S+$/, reason: 'replaces no task' },
   {
     pattern: /^docker service update --restart-(?:condition any|window 1h) \S+$/,
     reason: 'starts a service that is down',

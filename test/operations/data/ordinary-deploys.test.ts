@@ -105,7 +105,9 @@ for (const [what, before, after] of [
 
 const onShare = (Source, device) =>
   on('postgres:16.3', volume(Source, DATA, { VolumeOptions: { DriverConfig: { Options: { o: 'addr=nas', device } } } }))
-const ELASTIC = on('elasticsearch:8.17.0')
+const OWN = '{{.Service.Name}}'
+const ELASTIC = on('elasticsearch:8.17.0', volume(OWN, '/usr/share/elasticsearch/data'))
+const OWN_MYSQL = on('mysql:8.4.1', volume(OWN, MYSQL))
 
 /* Each row lists services: name, container, network, alias and replicas. The last one is deployed beside the others. */
 for (const [what, ...services] of [
@@ -116,8 +118,8 @@ for (const [what, ...services] of [
   ],
   [
     'two stacks with db on their own networks',
-    ['prod_db', on('mysql:8.4.1'), 'prod', 'db'],
-    ['staging_db', on('mysql:8.4.1'), 'staging', 'db'],
+    ['prod_db', OWN_MYSQL, 'prod', 'db'],
+    ['staging_db', OWN_MYSQL, 'staging', 'db'],
   ],
   ['three Elasticsearch services with one alias', ...[1, 2, 3].map(n => [`logs_es${n}`, ELASTIC, 'public', 'es'])],
   [
@@ -127,8 +129,8 @@ for (const [what, ...services] of [
   ],
   [
     'a stopped database with the same name',
-    ['prod_db', on('mysql:8.4.1'), 'public', 'db', 0],
-    ['staging_db', on('mysql:8.4.1'), 'public', 'db'],
+    ['prod_db', OWN_MYSQL, 'public', 'db', 0],
+    ['staging_db', OWN_MYSQL, 'public', 'db'],
   ],
 ])
   test(`${what}: no warning and no tip`, () => {

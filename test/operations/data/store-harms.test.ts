@@ -362,6 +362,7 @@ describe('two databases', () => {
   const subvolume = name => device(name, { type: 'btrfs', o: `subvol=${name}`, device: '/dev/sdb' })
   const shared = (verb, source = 'data') =>
     `red new ${verb} to the same data as db: two databases in ${source} can destroy it`
+  const byOtherName = source => `${shared('writes', source)}. Give it its own folder, and its volume a new name`
 
   for (const [what, first, second, options, expected] of [
     ['one volume', {}, {}, on('node2'), shared('writes')],
@@ -372,17 +373,17 @@ describe('two databases', () => {
       share('north', 'addr=nas'),
       share('south', 'addr=nas,rw'),
       on('node3'),
-      shared('writes', '/db'),
+      byOtherName('/db'),
     ],
-    ['a server in the device', share('north', 'addr=nas'), share('south', '', 'nas:/db/'), {}, shared('writes', '/db')],
+    ['a server in the device', share('north', 'addr=nas'), share('south', '', 'nas:/db/'), {}, byOtherName('/db')],
     [
       'a login in the device',
       ...['north', 'south'].map(name => share(name, '', 'https://bob:pw@dav/db')),
       {},
-      shared('writes', '/db'),
+      byOtherName('/db'),
     ],
-    ['two names for a path', bound('north'), bound('south'), on('node2'), shared('writes', '/srv/pg')],
-    ['a volume on the path of the other', path('/srv/pg'), bound('south'), on('node2'), shared('writes', '/srv/pg')],
+    ['two names for a path', bound('north'), bound('south'), on('node2'), byOtherName('/srv/pg')],
+    ['a volume on the path of the other', path('/srv/pg'), bound('south'), on('node2'), byOtherName('/srv/pg')],
     ['one name, with options only once', bound('data'), {}, on('node2'), shared('writes')],
     ['two names for a path, on two nodes', bound('north'), bound('south'), on('node3'), ''],
     ['one path on two servers', share('north', 'addr=nas'), share('south', 'addr=nas2'), on('node2'), ''],
@@ -432,6 +433,43 @@ describe('two databases', () => {
       const tips = judgeCluster(readCluster(swarm)).advice.filter(({ text }) => text.includes('the same data'))
       assert.equal(tips.length, Number(expected.includes(' writes ')))
     })
+
+  describe('on one share', () => {
+    function shareFolder(device = ':/db') {
+      const swarm = swarmWith({ ...POSTGRES, ...share('north', 'addr=nas') }, { workers: 2, ...on('node2') })
+      swarm.create(specOf('new', { ...POSTGRES, ...share('south', 'addr=nas', device) }, on('node3')))
+      swarm.pass(60_000)
+      return swarm
+    }
+    const change = (name, device) => withContainer(share(name, 'addr=nas', device))
+    const judge = (swarm, ...to) => judgePlan(planRequests(swarm, client => client.changeService('new', change(...to))))
+    function findTips(swarm, ...to) {
+      swarm.changeService('new', change(...to))
+      swarm.pass(60_000)
+      return judgeCluster(readCluster(swarm)).advice.filter(({ kind }) => kind === 'shared-data')
+    }
+
+    test('another device alone keeps the error and the tip, which asks for a new name', () => {
+      const swarm = shareFolder()
+      assert.equal(judge(swarm, 'south', ':/own'), 'harmful')
+      const [tip] = findTips(swarm, 'south', ':/own')
+      assert.equal(tip.text, '2 databases may still write to the same data in /db')
+      assert.match(tip.helps.join(), /give each its own folder, and its volume a new name/)
+    })
+
+    test('a new name ends the tip, and the plan has no word about shared data', () => {
+      const swarm = shareFolder()
+      const plan = planRequests(swarm, client => client.changeService('new', change('south-2', ':/own')))
+      assert.doesNotMatch(printPlan(plan), /same data/)
+      assert.deepEqual(findTips(swarm, 'south-2', ':/own'), [])
+    })
+
+    test('a return to the device that its node still has is no error', () => {
+      const swarm = shareFolder(':/own')
+      findTips(swarm, 'south', ':/db')
+      assert.equal(judge(swarm, 'south', ':/own'), 'changes')
+    })
+  })
 
   test('a job, and a rename that removes the old service, get no note', () => {
     const swarm = swarmWith(POSTGRES)
@@ -535,8 +573,8 @@ test('the first deploy of an ordinary stack, and its repetition, get no note', (
   const specs = Object.entries({
     db: { Image: 'postgres:17', ...at(DATA, { Source: 'db' }) },
     backup: { Image: 'postgres:17', Args: ['/backup.sh'], ...at(DATA, { Source: 'db' }) },
-    tests: { Image: 'postgres:17' },
-    mq: { Image: 'rabbitmq:4', ...at(RABBIT, { Source: 'mq' }) },
+    tests: { Image: 'postgres:17', ...at(DATA, { Type: 'tmpfs', Source: '' }) },
+    mq: { Image: 'rabbitmq:4', Hostname: 'mq', ...at(RABBIT, { Source: 'mq' }) },
     cache: { Image: 'redis:8' },
     metrics: { Image: 'prom/prometheus', Args: ['--config.file=/p.yml'], ...at('/prometheus', { Source: 'metrics' }) },
   }).map(([name, container]) => specOf(name, container))

@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { DAY_MS, HOUR_MS } from '../../../source/basics/time-units.ts'
 import { judgeCluster } from '../../../source/operations/remedies/judge-cluster.ts'
+import { findRisks } from '../../../source/operations/risks/find-risks.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
 import { applyCommand } from '../../helpers/operations/apply-command.ts'
-import { readingOf } from '../../helpers/planning-builders.ts'
+import { readingOf, rehearseOn } from '../../helpers/planning-builders.ts'
 import { serviceSpec } from '../../helpers/simulated-swarm.ts'
 import { look, ROLLBACK, specOf, update, watch } from './watch-advice.ts'
 import { HOME, WatchedDatabase, withImage } from './watch-database.ts'
@@ -172,6 +173,16 @@ describe('the way back with a constraint', () => {
     const reserve = template => Object.assign(template.Resources, { Reservations: { MemoryBytes: 5e9 } })
     const db = breakDatabase(CRASH, { change: reserve, busyTasks: 0 })
     for (let second = 0; second < 60; second += 2) assert.match(db.pass(2).why(), /In the same update/)
+  })
+
+  test('takes no retry on that node for a second task', () => {
+    const db = breakDatabase(TYPO, { busyTasks: 0 })
+    const { operations } = db.listFixes()[0].action
+    for (let second = 0; second < 60; second += 2) {
+      const plan = rehearseOn(db.swarm, operations)
+      const risks = findRisks(operations, db.pass(2).dashboard.app.state.swarm.reading.cluster, plan)
+      assert.doesNotMatch(risks.map(({ text }) => text).join(), /same data/)
+    }
   })
 
   test('warns if Swarm would roll it back to the broken version', () => {

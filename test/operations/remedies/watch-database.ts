@@ -14,7 +14,7 @@ import { serviceSpec, setHistoryLimit, simulatedSwarm } from '../../helpers/simu
 const exits = (afterMs, code = 1) => ({ exit: { chance: 1, afterMs: [afterMs, afterMs], code } })
 const IMAGES = {
   'postgres:16': { memoryBytes: 400 * 2 ** 20 },
-  'postgres:16-typo': { isMissing: true },
+  'postgres:16-typo': { isMissing: true, pullMs: [1_000, 3_000] },
   'postgres:16-crash': exits(2_000),
   'postgres:16-slow': exits(25_000),
   'postgres:16-late': exits(70_000),

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { findRisks } from '../../../source/operations/risks/find-risks.ts'
 import { findInventoryRisks, listInventoryNeeds } from '../../../source/operations/risks/inventory-risks.ts'
 import { listExpectedMoves, listPlannedMoves } from '../../../source/operations/risks/service-moves.ts'
@@ -56,6 +57,38 @@ describe('the image of a task that leaves its node', () => {
       assert.deepEqual(judge(drainMoves(cluster), cluster, inventory), expected)
     })
   }
+
+  const ran = (node, stateAgoMs, fields = {}) =>
+    apiTask({
+      service: 'app',
+      slot: 1,
+      node,
+      image: 'app:1',
+      state: 'shutdown',
+      stateAgoMs,
+      createdAgoMs: stateAgoMs + 3_000,
+      ...fields,
+    })
+  const lacked = (node, stateAgoMs) => ran(node, stateAgoMs, { state: 'rejected', error: 'No such image: app:1' })
+
+  for (const [what, onW2, expected] of [
+    ['have just run it', [ran('w2', 9 * MINUTE_MS, { state: 'failed' })], []],
+    ['have run it, one too long ago', [ran('w2', 11 * MINUTE_MS)], ['warning local-image']],
+    ['have run it, one with another tag', [ran('w2', 5_000, { image: 'app:2' })], ['warning local-image']],
+    ['have run it, and one has lacked it since', [ran('w2', 9_000), lacked('w2', 5_000)], ['warning local-image']],
+    ['have run it, one after it had lacked it', [lacked('w2', 9_000), ran('w2', 5_000)], []],
+  ])
+    test(`the other nodes ${what}: ${expected[0] ?? 'no risk'}`, () => {
+      const withPast = swarmWith([app], [ran('m1', 5_000), ...onW2])
+      assert.deepEqual(judge(drainMoves(withPast), withPast, { ...NO_INVENTORY, registry }), expected)
+    })
+
+  test('a run counts after Swarm has deleted its task, but not against the list of its node', () => {
+    const { tasksByService } = swarmWith([app], [ran('m1', 5_000), ran('w2', 9_000)])
+    const later = { ...cluster, lastTasksByService: tasksByService }
+    assert.deepEqual(judge(drainMoves(later), later, { ...NO_INVENTORY, registry }), [])
+    assert.deepEqual(judge(drainMoves(later), later, { registry, nodes: nodesWith({ w2: [] }) }), ['warning rejected'])
+  })
 
   for (const [what, image, origin, expected] of [
     ['with the host of a registry', 'registry.example.com/app:1', {}, 'warning needs-login'],

@@ -1,8 +1,11 @@
 import { memoize, memoizeText } from '../../../basics/memoize.ts'
+import { MINUTE_MS } from '../../../basics/time-units.ts'
+import { isMissingImage } from '../../life/outcome.ts'
 import { createImageMatcher, mayBeLocal, type NodeImage } from '../../nodes/unused-images.ts'
 import { normaliseImage, registryOf } from '../../rules/images.ts'
 import { hasContainer, type Task } from '../../snapshot/task.ts'
-import type { ClusterNode } from '../cluster.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../cluster.ts'
+import { listDeletedTasks } from '../updates/task-version.ts'
 
 /** The facts about images and data that no spec has. It has only the images and nodes that were asked for. */
 export type Inventory = {
@@ -34,6 +37,19 @@ export function hasImage(entry: ClusterNode, image: string, { nodes }: Inventory
   const listed = nodes.get(entry.node.id)
   return listed === undefined ? null : createImageSearch(listed)(image)
 }
+
+/** Whether a container of the image has run on the node in the last minutes, and no later task there has lacked the image. */
+export function hasJustRunImage(entry: ClusterNode, owner: ClusterService, cluster: Cluster): boolean {
+  const image = normaliseImage(owner.service.image)
+  const [last] = [...entry.tasks, ...listDeletedTasks(owner, cluster)]
+    .filter(task => task.nodeId === entry.node.id && normaliseImage(task.image) === image)
+    .filter(({ containerId, error }) => containerId !== '' || isMissingImage(error))
+    .toSorted((one, other) => other.stateAt - one.stateAt)
+  return last !== undefined && !isMissingImage(last.error) && cluster.snapshot.takenAt - last.stateAt < JUST_RUN_MS
+}
+
+/** Hardly anyone prunes an image within this time after its use. */
+const JUST_RUN_MS = 10 * MINUTE_MS
 
 export const isPullFailing = (image: string, { registry }: Inventory): boolean =>
   ['refused', 'unpullable'].includes(registry.get(image)?.status ?? '')

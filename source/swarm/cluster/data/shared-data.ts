@@ -4,6 +4,7 @@ import { posix } from 'node:path'
 import { memoize } from '../../../basics/memoize.ts'
 import type { Mount } from '../../snapshot/mount.ts'
 import type { Service } from '../../snapshot/service.ts'
+import { readPreviousVersion } from '../updates/task-version.ts'
 import { findServedFolder } from './store-data.ts'
 import { fillMountSource, isPersistent } from './task-volumes.ts'
 import { locateSource, removeServer } from './volume-options.ts'
@@ -17,6 +18,10 @@ export type SharedData = {
   readonly services: readonly Service[]
   /** False if they meet only on some of their nodes. */
   readonly isCertain: boolean
+  /** They reach the folder under different names, through the device of a volume. */
+  readonly isByDevice: boolean
+  /** One of them does so by the earlier options of its volume. */
+  readonly hasOldOptions: boolean
 }
 
 /** `listNodeIds`: the nodes on which a service runs, or may run. */
@@ -24,7 +29,7 @@ export function findSharedData(
   services: readonly Service[],
   listNodeIds: (service: Service) => readonly string[],
 ): readonly SharedData[] {
-  const writers = services.flatMap(service => findWriter(service) ?? [])
+  const writers = services.flatMap(service => [findWriter(service) ?? [], findOldWriter(service) ?? []].flat())
   // A node has one volume for each name, so the options of one service count for the others too.
   const devices = new Map(writers.flatMap(({ mount, device }) => (device === null ? [] : [[mount.source, device]])))
   const locate = ({ mount }: Writer): string => devices.get(mount.source) ?? mount.source
@@ -42,7 +47,9 @@ export function findSharedData(
       const isCertain = meetings.some(onNode => onNode.every(({ isOnlyNode }) => isOnlyNode))
       const hasOneName = alike.every(({ mount }) => mount.source === first.mount.source)
       const mount = hasOneName ? first.mount : { ...first.mount, source: removeServer(locate(first)) }
-      return meetings.length === 0 ? [] : { place, mount, services: meeting, isCertain }
+      const isByDevice = !hasOneName && alike.some(({ device, isOld }) => device !== null || isOld)
+      const hasOldOptions = alike.some(({ isOld }) => isOld)
+      return meeting.length < 2 ? [] : { place, mount, services: meeting, isCertain, isByDevice, hasOldOptions }
     },
   )
 }
@@ -53,6 +60,7 @@ type Writer = Pick<SharedData, 'mount'> & {
   readonly device: string | null
   /** The data folder within the source. */
   readonly folder: string
+  readonly isOld?: true
 }
 
 /** `null` unless the service runs a store with its data in a volume or path that another service can have too. */
@@ -72,6 +80,15 @@ const findWriter = memoize((service: Service): Writer | null => {
   if (source === '' || `${source}${folder}`.includes('{{')) return null
   const device = located === source || located.includes('{{') ? null : located
   return { service, mount: { ...mount, source }, device, folder }
+})
+
+/** The last update has given the volume another device, but the nodes that have it keep the old one. */
+const findOldWriter = memoize((service: Service): Writer | null => {
+  const present = service.hasPreviousSpec ? findWriter(service) : null
+  const old = present && findWriter(readPreviousVersion(service))
+  if (old?.device == null || old.mount.source !== present?.mount.source || old.device === present.device) return null
+  // The device stands for the name, because the name leads to the new one.
+  return { ...old, service, mount: { ...old.mount, source: old.device }, device: null, isOld: true }
 })
 
 const isOnSharedStorage = ({ isNetworkShare, dataAfterMove }: Mount): boolean =>

@@ -10,9 +10,18 @@ import { isSameSpec } from '../../rules/same-spec.ts'
 import { hasNameOfTask } from '../../snapshot/mount.ts'
 import { asLabels, asList, asObject, asText } from '../../snapshot/read-field.ts'
 import type { Service } from '../../snapshot/service.ts'
+import { readPreviousVersion } from '../updates/task-version.ts'
+
+/** The volumes that get other options in vain. A return to the previous options is left out, because the nodes still have those. */
+export function listVolumesWithIgnoredOptions(service: Service, next: Service): readonly string[] {
+  const previous = service.hasPreviousSpec ? readPreviousVersion(service) : service
+  const isReturn = (name: string): boolean =>
+    previous.template.mountSources.includes(name) && !listVolumesWithOtherOptions(previous, next).includes(name)
+  return listVolumesWithOtherOptions(service, next).filter(name => !isReturn(name))
+}
 
 /** The names of the volumes that both versions have, with different options. */
-export function listVolumesWithOtherOptions(service: Service, next: Service): readonly string[] {
+function listVolumesWithOtherOptions(service: Service, next: Service): readonly string[] {
   const after = readVolumeOptions(next)
   return [...readVolumeOptions(service)].flatMap(([name, options]) =>
     after.has(name) && !isSameSpec(options, after.get(name)) ? name : [],
