@@ -60,5 +60,7 @@ test('the package contains every page, and the files that they link to or run', 
   const { paths } = listPackage()
   const linked = resolveLinks(USER_PAGES).map(({ file }) => file)
   const named = USER_PAGES.flatMap(page => findAll(readText(page), /(media\/demos\/[\w-]+\.\w+)/g))
-  for (const file of [...USER_PAGES, ...linked, ...named]) assert.ok(paths.includes(file), file)
+  // The registry takes the readme's pictures from the repository, and this one would be 7 % of the package.
+  const needed = [...USER_PAGES, ...linked, ...named].filter(file => file !== 'media/demos/first-screen.gif')
+  for (const file of needed) assert.ok(paths.includes(file), file)
 })
