@@ -60,6 +60,7 @@ describe('the image of a task that leaves its node', () => {
 
   const ran = (node, stateAgoMs, fields = {}) =>
     apiTask({
+      id: `${node}-${stateAgoMs}`,
       service: 'app',
       slot: 1,
       node,

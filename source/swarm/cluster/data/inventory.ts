@@ -44,7 +44,7 @@ export function hasJustRunImage(entry: ClusterNode, owner: ClusterService, clust
   const [last] = [...entry.tasks, ...listDeletedTasks(owner, cluster)]
     .filter(task => task.nodeId === entry.node.id && normaliseImage(task.image) === image)
     .filter(({ containerId, error }) => containerId !== '' || isMissingImage(error))
-    .toSorted((one, other) => other.stateAt - one.stateAt)
+    .toSorted((one, other) => other.createdAt - one.createdAt)
   return last !== undefined && !isMissingImage(last.error) && cluster.snapshot.takenAt - last.stateAt < JUST_RUN_MS
 }
 
