@@ -71,11 +71,11 @@ const cacheOf = memoizeUntilChanged((): { results?: readonly CheckResult[] } => 
 /** `fix`: for a database without data. */
 const WORDS: Readonly<Record<UnsafeSetting, { readonly harm: string; readonly fix: (service: Service) => string }>> = {
   'no-volume': {
-    harm: 'its data is deleted with each task',
+    harm: 'the data is deleted with each task',
     fix: service => `give it a named volume at ${findVolumeTarget(service)}`,
   },
   'no-hostname': { harm: 'each new task starts empty', fix: () => 'set a hostname, which names its data folder' },
-  'start-first': { harm: 'two tasks may write to its data in each update', fix: () => 'use the order stop-first' },
+  'start-first': { harm: 'two tasks may write to the same data in each update', fix: () => 'use the order stop-first' },
 }
 
 /** The place in the container for the missing volume. */

@@ -62,7 +62,9 @@ function canRunAlone(spec: ApiServiceSpec, node: ClusterNode, { service, slots }
 function createEdit(spec: ApiServiceSpec, { service }: ClusterService): EditService {
   const before = specOf(service)
   const described = NOTES_ON_IMAGE.reduce((result, path) => writePath(result, path, readPath(before, path)), spec)
-  const changes = { spec, flags: findFlags({ before, after: described }) }
+  // A recording does not show whether the values that it has left out differ.
+  const isPartial = [before, spec].some(({ TaskTemplate }) => TaskTemplate?.LeftOut !== undefined)
+  const changes = { spec, flags: isPartial ? null : findFlags({ before, after: described }) }
   const image = imageOf(spec) === service.image ? '' : imageOf(spec)
   const target = { serviceId: service.id, name: service.name }
   const { revealed: _, ...operation } = createEditOperation(target, before, changes, { image })

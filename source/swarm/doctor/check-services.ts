@@ -14,7 +14,7 @@ import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
 import { hasUnfinishedUpdate } from '../cluster/updates/update-progress.ts'
 import type { Service } from '../snapshot/service.ts'
 import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFinding } from './finding.ts'
-import { formatSubjects, serviceSubject, slotSubject } from './subject.ts'
+import { formatSubjects, type Subject, serviceSubject, slotSubject } from './subject.ts'
 
 /**
  * Finds image tags that run with several digests. The docker CLI stores the digest of a tag when a service is created
@@ -163,7 +163,7 @@ export const SERVICE_EXPLANATIONS = {
   }),
   'unsafe-database': ({ subjects }) => ({
     text: formatSubjects(subjects, 'database', 'can lose its data', 'can lose their data'),
-    why: 'A crash, a reboot or a deploy replaces a task without a confirmation',
+    why: `${formatHarms(subjects)}. A crash, a reboot or a deploy replaces a task without a confirmation`,
   }),
   'shared-name': ({ name, network, subjects }) => ({
     text: `${formatCount(subjects.length, 'database')} answer to the name ${name} on ${network ?? 'one network'}`,
@@ -181,6 +181,12 @@ export const SERVICE_EXPLANATIONS = {
           why: `${DATA_STAYS}. Data that they write now stays on their new nodes`,
         },
 } satisfies Partial<Explanations>
+
+/** `For bus, each new task starts empty`, once for each harm. */
+const formatHarms = (subjects: readonly Subject[]): string =>
+  [...Map.groupBy(subjects, ({ detail }) => detail)]
+    .map(([harm, alike]) => `For ${formatNames(alike.map(({ name }) => name))}, ${harm}`)
+    .join('. ')
 
 const DATA_STAYS = "Local data doesn't move with a task"
 

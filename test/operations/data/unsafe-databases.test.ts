@@ -15,9 +15,9 @@ const RABBIT = { Image: 'rabbitmq:4', ...at('/var/lib/rabbitmq') }
 const POSTGRES = { Image: 'postgres:17', ...at('/var/lib/postgresql/data') }
 const START_FIRST = { update: { Order: 'start-first' } }
 
-const DELETED = 'its data is deleted with each task: give it a named volume at /var/lib/mysql'
+const DELETED = 'the data is deleted with each task: give it a named volume at /var/lib/mysql'
 const EMPTY = 'each new task starts empty: set a hostname, which names its data folder'
-const SHARED = 'two tasks may write to its data in each update: use the order stop-first'
+const SHARED = 'two tasks may write to the same data in each update: use the order stop-first'
 
 const specOf = (name, container, { labels = {}, ...options } = {}) => ({
   ...withContainer(container)(serviceSpec(name, options)),
@@ -73,6 +73,7 @@ test('several databases share one tip, with a fix for each; the command ends its
   const [tip, other] = findTips(swarm)
   const hostname = swarm.tasks('b')[0].Status.ContainerStatus.ContainerID.slice(0, 12)
   assert.deepEqual([tip.text, other], ['3 databases can lose their data', undefined])
+  assert.match(tip.why, /^For a, the data is deleted with each task\. For b, each new task starts empty\. For c, two/)
   assert.deepEqual(tip.helps, [
     'For a, save its data from the running task, then give it a named volume at /var/lib/mysql',
     `For b, give it the hostname ${hostname}, which names its data folder now, also in the stack file or deploy tool`,
