@@ -50,7 +50,7 @@ export const LIMITS = {
     /** A question waits 2 s for its plan. If the lists take longer than this, the plan is made without them. */
     planIds: SECOND_MS,
     /** The reading waits for them. After this time it goes on without them. */
-    clusterVolumes: 2 * SECOND_MS,
+    volumes: 2 * SECOND_MS,
     /** Longer than the engine's own limits for a registry that does not answer. */
     registry: 90 * SECOND_MS,
     /** A yes waits for this answer. The engine gives a silent registry 15 s, and then reports the reason. */

@@ -34,7 +34,7 @@ export class ClusterVolumeReader {
   }
 
   async #request(signal: AbortSignal): Promise<readonly ApiVolume[] | null> {
-    const answer = await withTimeout(this.#clock, LIMITS.callsMs.clusterVolumes, limit => {
+    const answer = await withTimeout(this.#clock, LIMITS.callsMs.volumes, limit => {
       const call = { method: 'GET', path: '/volumes', signal: AbortSignal.any([signal, limit]) } as const
       // An aborted call that still waits for a connection ends only when it gets one.
       return Promise.race([requestObject<ApiVolumes>(this.#client, call), once(limit, 'abort').then(() => null)])

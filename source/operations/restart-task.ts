@@ -129,8 +129,8 @@ function findDataEffect(operation: RestartTask, entry: ClusterService, cluster: 
   const { nodeId, slot = 0 } = findRunningTask(operation, entry) ?? {}
   const nodes = data.nodes.map(node => ({ ...node, tasks: Number(node.nodeId === nodeId) }))
   const { tasksLeaving = [] } = findDataEffectOfUpdate(entry.service, { ...data, nodes }, cluster)
-  const left = listVolumesOfSlots(data, [slot])
-  return { tasksLeaving: tasksLeaving.map(group => ({ ...group, tasks: 1, left })), updatedServices: [data] }
+  const ofTask = tasksLeaving.map(group => ({ ...group, tasks: 1, left: listVolumesOfSlots(group.data, [slot]) }))
+  return { tasksLeaving: ofTask, updatedServices: [data] }
 }
 
 function* calls({ containerId, graceSeconds }: RestartTask): Calls {

@@ -5,6 +5,7 @@ import { formatCount } from '../basics/text.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
 import { findBindings } from '../swarm/cluster/placement/node-bindings.ts'
+import { findEligibleNodes } from '../swarm/cluster/placement/placement.ts'
 import { isUnlikelyToRun, judgeSlot } from '../swarm/cluster/slots/slot-condition.ts'
 import type { SteadyTime } from '../swarm/cluster/slots/stability.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
@@ -22,10 +23,12 @@ import {
   explainUnknownPlace,
   formatMounts,
   formatPlaces,
+  formatVolumeCaveat,
   offerTieBeforeStart,
 } from './data/explain-data-loss.ts'
 import { describeClosedPorts, guessMovedBindings } from './data/moved-bindings.ts'
 import { findDataOfService, hasSlotVolumes, type ServiceData } from './data/service-data.ts'
+import { explainUncheckedVolumes, listNodeIds, selectLocalData } from './data/shared-volumes.ts'
 import { isWrittenByAll } from './data/shared-writes.ts'
 import type { ValueOperationDefinition } from './definition.ts'
 import { followJob, isReadingFinal } from './progress/follow-update.ts'
@@ -142,8 +145,12 @@ export function explainDataOfScaled(
   cluster: Cluster,
   next = entry.service,
 ): DataEffect {
-  const effect = findDataEffectOfScale(replicas, entry, next, cluster)
-  return { ...effect, otherRisks: [...(effect.otherRisks ?? []), ...explainPortsOfScaled(replicas, entry, cluster)] }
+  const all = findDataOfService(entry, cluster)
+  if (all === null) return {}
+  const data = selectLocalData(all, listNodeIds(findEligibleNodes(next, cluster.nodes)), cluster)
+  const { otherRisks = [], ...effect } = findDataEffectOfScale(replicas, entry, next, data, cluster)
+  const unchecked = replicas > entry.desired ? explainUncheckedVolumes(data).map(guess) : []
+  return { ...effect, otherRisks: [...otherRisks, ...unchecked, ...explainPortsOfScaled(replicas, entry, cluster)] }
 }
 
 function explainPortsOfScaled(replicas: number, entry: ClusterService, cluster: Cluster): readonly Risk[] {
@@ -157,10 +164,15 @@ function explainPortsOfScaled(replicas: number, entry: ClusterService, cluster: 
   return entry.desired === 0 && replicas === 1 ? guessMovedBindings([start], cluster) : []
 }
 
-function findDataEffectOfScale(replicas: number, entry: ClusterService, next: Service, cluster: Cluster): DataEffect {
+function findDataEffectOfScale(
+  replicas: number,
+  entry: ClusterService,
+  next: Service,
+  data: ServiceData,
+  cluster: Cluster,
+): DataEffect {
   const { service } = entry
-  const data = findDataOfService(entry, cluster)
-  if (data === null || !data.isReplicated) return {}
+  if (!data.isReplicated) return {}
   const before = service.mode.kind === 'replicated' ? service.mode.replicas : 0
   const { name, persistentMounts, nodes } = data
   const present = nodes.filter(({ tasks }) => tasks > 0)
@@ -182,7 +194,7 @@ function findDataEffectOfScale(replicas: number, entry: ClusterService, next: Se
   const text = (max: number): string =>
     data.placeIds === null
       ? explainUnknownPlace(data, max)
-      : `${name} may start on a node without its data: the data is on ${formatPlaces(data, max)}`
+      : `${name} may start on a node without its data: the data is on ${formatPlaces(data, max)}${formatVolumeCaveat(data)}`
   return { otherRisks: [guess({ ...danger('data-left', entry, text), ...offerTieBeforeStart(data) })] }
 }
 

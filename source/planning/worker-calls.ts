@@ -111,12 +111,13 @@ const SLICE_SIZE = 100
 const LISTS: readonly ReadingList[] = ['nodes', 'services', 'tasks']
 
 function* splitReading(reading: WatchedReading): Generator<PlanWorkerMessage> {
-  const { info, version, clusterVolumes, sharedPaths, restartedTaskIds, seenStates } = reading
+  const { info, version, clusterVolumes, nodeVolumes, sharedPaths, restartedTaskIds, seenStates } = reading
   yield {
     kind: 'begin',
     info,
     version,
     ...(clusterVolumes && { clusterVolumes }),
+    ...(nodeVolumes && { nodeVolumes }),
     ...(sharedPaths && { sharedPaths }),
     ...(restartedTaskIds && { restartedTaskIds }),
     ...(seenStates && { seenStates }),

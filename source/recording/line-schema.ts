@@ -132,6 +132,7 @@ const happening = unionOf<SwarmEvent>({
     what: oneOf({ volume: true, data: true }),
     isBack: z.boolean(),
     isOfOtherSlot: z.boolean().exactOptional(),
+    mayBeShared: z.boolean().exactOptional(),
   },
 })
 

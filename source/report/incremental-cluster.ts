@@ -10,14 +10,17 @@ import { type FindSpec, readRecordedTask, readSwarmInfo, restoreService } from '
 import type { ApiInfo } from '../swarm/api/info.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
+import type { NodeVolumes } from '../swarm/api/volume.ts'
 import { buildCluster, compareServices } from '../swarm/cluster/build-cluster.ts'
 import { buildService, dependsOnClock, hasOutdatedKind } from '../swarm/cluster/build-service.ts'
 import type { NodeLookup } from '../swarm/cluster/build-slots.ts'
 import type { Cluster, ClusterService, ComparableCluster, RememberedTasks } from '../swarm/cluster/cluster.ts'
+import { readRecordedVolumes } from '../swarm/cluster/data/node-volumes.ts'
 import { rememberTasks } from '../swarm/cluster/data/remembered-tasks.ts'
 import { listOutdatedAbsences } from '../swarm/cluster/engines/absent-node.ts'
 import { isNotable } from '../swarm/cluster/notable.ts'
 import { dateOutdatedSlots } from '../swarm/life/date-tasks.ts'
+import { asText } from '../swarm/snapshot/read-field.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
 import { followTask, type Task } from '../swarm/snapshot/task.ts'
@@ -28,6 +31,8 @@ import { followTask, type Task } from '../swarm/snapshot/task.ts'
  */
 export class IncrementalCluster {
   #info: ApiInfo = {}
+  #volumes: RecordedState['volumes'] = null
+  #nodeVolumes: NodeVolumes | undefined
   readonly #recorded = {
     nodes: new RecordedCollection<ApiNode>(),
     services: new RecordedCollection<RecordedService>(),
@@ -68,13 +73,19 @@ export class IncrementalCluster {
   /** The nodes, and the services that can have a problem, at the last `takeDiff`. The time is that of the last reading. */
   get troubledParts(): Cluster {
     const { nodes } = this.#nodeCluster.snapshot
-    const snapshot = { ...this.#nodeCluster.snapshot, ...readSwarmInfo(this.#info), nodes }
+    const snapshot = {
+      ...this.#nodeCluster.snapshot,
+      ...readSwarmInfo(this.#info),
+      nodes,
+      nodeVolumes: this.#nodeVolumes,
+    }
     const services = { services: this.#notable, serviceById: this.#clusterServices }
     return { ...this.#nodeCluster, snapshot, ...services, rememberedTasks: this.#rememberedTasks }
   }
 
-  replace({ info, nodes, services, tasks, specs }: RecordedState): void {
+  replace({ info, nodes, services, tasks, specs, volumes }: RecordedState): void {
     this.#info = info
+    this.#setVolumes(volumes)
     this.#patchCollection('specs', { is: specs as never })
     this.#patchCollection('nodes', { is: nodes as never })
     this.#patchCollection('services', { is: services as never })
@@ -82,8 +93,9 @@ export class IncrementalCluster {
   }
 
   patch(patch: Patch): void {
-    const { info, nodes, services, tasks, specs } = 'is' in patch ? {} : (patch.set ?? {})
+    const { info, nodes, services, tasks, specs, volumes } = 'is' in patch ? {} : (patch.set ?? {})
     if (info !== undefined) this.#info = applyPatch(this.#info, info)
+    if (volumes !== undefined) this.#setVolumes(applyPatch(this.#volumes, volumes))
     if (specs !== undefined) this.#patchCollection('specs', specs)
     if (nodes !== undefined) this.#patchCollection('nodes', nodes)
     if (services !== undefined) this.#patchCollection('services', services)
@@ -141,9 +153,15 @@ export class IncrementalCluster {
         lastNodeNames: this.#nodeNames,
         rememberedTasks: this.#rememberedTasks,
         quorum: this.#nodeCluster.quorum,
-        snapshot: { ...this.#swarmInfo, tasks: tasksAfter },
+        snapshot: { ...this.#swarmInfo, tasks: tasksAfter, nodeVolumes: this.#nodeVolumes },
       },
     }
+  }
+
+  #setVolumes(volumes: RecordedState['volumes']): void {
+    this.#volumes = volumes
+    const answer = volumes && { Volumes: Object.values(volumes) }
+    this.#nodeVolumes = readRecordedVolumes(asText(this.#info.Swarm?.NodeID), answer)
   }
 
   #patchCollection(name: 'nodes' | 'services' | 'tasks' | 'specs', patch: Patch): void {

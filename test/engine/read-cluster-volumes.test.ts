@@ -44,7 +44,7 @@ test('An empty list with a warning does not show that a volume is missing', asyn
 
 test('A list of volumes that hangs does not fail the reading, and is asked for again after 30 s', async context => {
   const clock = new HeldClock()
-  const read = await startEngine(context, 'cluster', () => clock.advance(LIMITS.callsMs.clusterVolumes), clock)
+  const read = await startEngine(context, 'cluster', () => clock.advance(LIMITS.callsMs.volumes), clock)
   assert.deepEqual(await read(), [undefined, 1])
   assert.deepEqual(await read(29_999), [undefined, 1])
   assert.deepEqual(await read(1), [undefined, 2])

@@ -5,13 +5,15 @@ import type { Engines } from '../../connections/engines.ts'
 import { createNodeLinks } from '../../connections/node-links.ts'
 import type { Options } from '../../dashboard/options.ts'
 import { createNodeTarget } from '../../dashboard/state/hosts.ts'
-import type { EngineResult } from '../../engine/engine.ts'
+import { type EngineResult, okResult } from '../../engine/engine.ts'
+import { NodeVolumeReader } from '../../engine/node-volume-reader.ts'
 import type { NodeLink } from '../../engine/nodes/node-link.ts'
 import { readInventory } from '../../engine/nodes/read-inventory.ts'
 import { askRegistries } from '../../engine/registry/ask-registries.ts'
 import { listInventoryNeeds } from '../../operations/risks/inventory-risks.ts'
 import type { ServiceMove } from '../../operations/risks/service-moves.ts'
 import type { ShowProgress } from '../../process/progress-line.ts'
+import type { NodeVolumes } from '../../swarm/api/volume.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { Inventory, PullStatus } from '../../swarm/cluster/data/inventory.ts'
 import { listServiceContainers, listTaskContainers } from '../../swarm/cluster/data/inventory.ts'
@@ -24,6 +26,8 @@ export type NodeReader = {
   readonly measureMemory: () => Promise<ReadonlyMap<string, number>>
   /** Asks the registries too, which needs no login. */
   readonly readInventory: (moves: readonly ServiceMove[]) => Promise<Inventory>
+  /** Asks the connected engine, and the nodes that were read before. It needs no further login. */
+  readonly readVolumes: () => Promise<NodeVolumes | undefined>
   /** Ends the logins. Returns a sentence about the first node that could not be read, or `null`. */
   readonly close: () => string | null
 }
@@ -44,6 +48,7 @@ export function openNodeReader(
 ): NodeReader {
   const links = createNodeLinks(engines, { rules: options.nodeRules, environment: process.env }, SYSTEM_CLOCK)
   const problems = new Map<ClusterNode, string>()
+  const visited = new Set<ClusterNode>()
 
   /** By node ID. A node that has failed is not tried again. A simulated copy would invent its answers. */
   async function readEach<T>(
@@ -61,6 +66,7 @@ export function openNodeReader(
         const answer = await links.use(createNodeTarget(state, entry), link =>
           withTimeout(SYSTEM_CLOCK, limitMs, signal => read(link, entry, signal)),
         )
+        visited.add(entry)
         if (answer.ok) answers.set(entry.node.id, answer.value)
         else {
           const { text, command } = explainNodeProblem(entry.name, answer.problem)
@@ -94,6 +100,17 @@ export function openNodeReader(
         readInventory(client, listServiceContainers(entry), signal),
       )
       return { registry, nodes }
+    },
+    readVolumes: async () => {
+      const { self, isSimulatedCopy } = cluster.snapshot
+      if (isSimulatedCopy) return undefined
+      const volumes = new NodeVolumeReader(SYSTEM_CLOCK)
+      const others = [...visited].filter(entry => !entry.isSelf)
+      await Promise.all([
+        volumes.readConnected(self.nodeId, engines.at(host)),
+        readEach('Reading volumes', others, ({ client }, { node }) => volumes.readNode(node.id, client).then(okResult)),
+      ])
+      return volumes.known
     },
     close: () => {
       links.close()

@@ -26,6 +26,7 @@ export function startReading(
   const connection = connect({
     options,
     source,
+    needsVolumes: () => false,
     observe: event => {
       if (event.kind === 'reading-received') reading = event.reading
     },

@@ -8,7 +8,7 @@ import { type StartPlanWorker, startWorker } from '../../planning/worker-calls.t
 import { printMessage } from '../../process/messages.ts'
 import { HEADLESS_LOGIC } from '../headless.ts'
 import type { Options } from '../options.ts'
-import { createPerform } from '../runtime/perform.ts'
+import { createPerform, type PerformDependencies } from '../runtime/perform.ts'
 import { type Connection, type Observe, startProgram } from '../runtime/program.ts'
 import { createSessionHistory, NO_SESSION_HISTORY } from '../runtime/session-history.ts'
 import { switchPrograms } from '../runtime/switch-programs.ts'
@@ -52,6 +52,8 @@ export function connect(options: {
   readonly recorder?: StepRecorder | null
   /** Whether the user can look at earlier readings and deleted tasks. Left out: yes. */
   readonly hasHistory?: boolean
+  /** Whether a reading needs the volumes of the connected engine. Left out: as for the dashboard. */
+  readonly needsVolumes?: PerformDependencies['needsVolumes']
   readonly startPlanWorker?: StartPlanWorker
 }): EngineConnection {
   const {
@@ -107,6 +109,7 @@ export function connect(options: {
     {
       timeline: history,
       nodeRules,
+      needsVolumes: options.needsVolumes,
       startPlanWorker,
       playOutage: async (outage, reading) => {
         const { playOutage } = await import('../runtime/play-outage.ts')

@@ -28,7 +28,7 @@ export type CommandContext = {
   readonly startPlanWorker: StartPlanWorker
 }
 
-type CommandEffect = Pick<WatchedReading, 'sharedPaths' | 'seenStates'> & {
+type CommandEffect = Pick<WatchedReading, 'sharedPaths' | 'seenStates' | 'nodeVolumes'> & {
   readonly host: number
   readonly command: UserCommand
 }
@@ -53,7 +53,7 @@ export async function planUserCommand(
 
 /** Reads the swarm again, on a connection of its own: the dashboard's readings may lack the latest tasks. */
 export async function readAndPlan(
-  { host, command, sharedPaths = [], seenStates }: CommandEffect,
+  { host, command, sharedPaths = [], seenStates, nodeVolumes }: CommandEffect,
   { engines, environment }: Omit<CommandContext, 'startPlanWorker'>,
   openCopy: PlanOptions['openCopy'],
   signal: AbortSignal,
@@ -65,7 +65,7 @@ export async function readAndPlan(
     )
     if (!read.ok) return { ok: false, reason: 'no-reading', text: explainEngineProblem(read.problem) }
     const words = wordsOf(command)
-    const reading: WatchedReading = { ...read.value, sharedPaths, seenStates }
+    const reading: WatchedReading = { ...read.value, sharedPaths, seenStates, nodeVolumes }
     return await planCommand({ words, environment, engine, reading, openCopy, signal })
   } finally {
     engine.close()

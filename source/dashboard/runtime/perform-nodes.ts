@@ -11,6 +11,7 @@ import { createSshMachines } from '../../connections/ssh-machines.ts'
 import { explainMembershipProblem, requestLeave } from '../../engine/change-membership.ts'
 import { type EngineResult, okResult } from '../../engine/engine.ts'
 import type { ConnectUnixSocket } from '../../engine/http/open-socket.ts'
+import type { NodeVolumeReader } from '../../engine/node-volume-reader.ts'
 import type { NodeLink } from '../../engine/nodes/node-link.ts'
 import { readContainerEnds } from '../../engine/nodes/read-container-ends.ts'
 import { listUnusedImages, markPulledImages, readHealth } from '../../engine/nodes/read-health.ts'
@@ -40,6 +41,7 @@ type EffectOf<Kind extends NodeEffect['kind']> = Extract<NodeEffect, { readonly 
 type Dependencies = {
   readonly clock: Clock
   readonly connect: ConnectUnixSocket | undefined
+  readonly volumes: NodeVolumeReader
   readonly warnAtExit: (text: string) => void
 }
 
@@ -48,7 +50,7 @@ export function createNodePerformer(
   engines: Engines,
   terminal: ProgramTerminal,
   access: NodeAccess,
-  { clock, connect, warnAtExit }: Dependencies,
+  { clock, connect, volumes, warnAtExit }: Dependencies,
 ): NodePerformer {
   const links = createNodeLinks(engines, access, clock)
   const closed = new AbortController()
@@ -98,10 +100,13 @@ export function createNodePerformer(
     target,
     containers,
   }: EffectOf<'read-inventory'>): Promise<NodeResult<NodeAnswer>> {
-    const read = await links.use(target, ({ client }) =>
-      within(LIMITS.callsMs.nodeRead, signal => readInventory(client, containers, signal)),
-    )
-    return read.ok ? { ok: true, value: { nodeId: target.node.id, inventory: read.value } } : read
+    const nodeId = target.node.id
+    const read = await links.use(target, async ({ client }) => {
+      const inventory = await within(LIMITS.callsMs.nodeRead, signal => readInventory(client, containers, signal))
+      if (inventory.ok && volumes.isInUse) await volumes.readNode(nodeId, client)
+      return inventory
+    })
+    return read.ok ? { ok: true, value: { nodeId, inventory: read.value, nodeVolumes: volumes.known } } : read
   }
 
   async function readContainers({ target, tasks }: EffectOf<'read-containers'>): Promise<NodeResult<NodeAnswer>> {

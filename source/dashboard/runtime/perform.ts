@@ -5,6 +5,7 @@ import { runInSteps } from '../../basics/steps.ts'
 import type { Engines } from '../../connections/engines.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { ConnectUnixSocket } from '../../engine/http/open-socket.ts'
+import { NodeVolumeReader } from '../../engine/node-volume-reader.ts'
 import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 import { askRegistries } from '../../engine/registry/ask-registries.ts'
 import { type ReadLogin, readLogin as readDockerLogin } from '../../engine/registry/read-login.ts'
@@ -14,6 +15,8 @@ import type { Outage } from '../../operations/what-if/outage.ts'
 import { type StartPlanWorker, startWorker } from '../../planning/worker-calls.ts'
 import { createWorkerPool } from '../../planning/worker-pool.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { hasMovableVolume, withNodeVolumes } from '../../swarm/cluster/data/node-volumes.ts'
 import { buildEarlyCluster } from '../../swarm/cluster/early-cluster.ts'
 import { processReading } from '../../swarm/process-reading.ts'
 import { listEarlierStates } from '../../swarm/snapshot/seen-state.ts'
@@ -43,6 +46,10 @@ export type PerformDependencies = {
   readonly environment?: NodeJS.ProcessEnv
   readonly readLogin?: ReadLogin
   readonly nodeRules?: readonly NodeRule[]
+  /** Whether a reading needs the volumes of the connected engine. Left out: while a task can move away from one. */
+  readonly needsVolumes?: ((cluster: Cluster) => boolean) | undefined
+  /** For a copy, whose engines invent their volumes: those of the real swarm. */
+  readonly nodeVolumes?: ApiReading['nodeVolumes']
   /** Shows the dashboard on a copy. Omitted by programs that cannot. */
   readonly playOutage?: (outage: Outage, reading: ApiReading) => Promise<void>
   /** Receives a message for the time after the last frame. */
@@ -70,6 +77,8 @@ export function createPerform(
     environment = process.env,
     readLogin = (image, signal) => readDockerLogin(image, environment, signal),
     nodeRules: rules = [],
+    needsVolumes = cluster => cluster.services.some(entry => hasMovableVolume(entry, cluster)),
+    nodeVolumes,
     playOutage,
     warnAtExit = () => {},
   }: PerformDependencies = {},
@@ -78,6 +87,7 @@ export function createPerform(
   const logs = createLogFollower(clock)
   const workers = createWorkerPool(clock, startPlanWorker)
   const seek = createSeek(timeline)
+  const volumes = new NodeVolumeReader(clock, nodeVolumes)
   let eventWatch: AbortController | null = null
   let commandPlan: AbortController | null = null
   let imageLookup: AbortController | null = null
@@ -275,7 +285,7 @@ export function createPerform(
       nodes = null
     })
     const { createNodePerformer } = await import('./perform-nodes.ts')
-    return createNodePerformer(engines, terminal, { rules, environment }, { clock, connect, warnAtExit })
+    return createNodePerformer(engines, terminal, { rules, environment }, { clock, connect, volumes, warnAtExit })
   }
 
   async function planCommand(effect: Effect & { kind: 'plan-command' }, dispatch: Dispatch): Promise<void> {
@@ -284,7 +294,7 @@ export function createPerform(
     const { signal } = commandPlan
     const { planUserCommand } = await import('./perform-commands.ts')
     const seenStates = workers.readingOf(effect.host)?.seenStates
-    const result = await planUserCommand({ ...effect, seenStates }, commandContext, signal)
+    const result = await planUserCommand({ ...effect, seenStates, nodeVolumes: volumes.known }, commandContext, signal)
     if (!signal.aborted) dispatch({ kind: 'command-planned', requestId: effect.requestId, result })
   }
 
@@ -350,12 +360,21 @@ export function createPerform(
       return dispatch({ kind: 'reading-failed', requestId, host, problem, ...(waitedMs !== undefined && { waitedMs }) })
     }
     const { value, tasksAgeMs = 0 } = answer
-    const reading = { ...value, ...(sharedPaths && { sharedPaths }), ...(restartedTaskIds && { restartedTaskIds }) }
-    const processed = await runInSteps(processReading(reading, clusterOptions), clock)
+    const swarm = { ...value, ...(sharedPaths && { sharedPaths }), ...(restartedTaskIds && { restartedTaskIds }) }
+    const { cluster, previous } = await runInSteps(processReading(addVolumes(swarm), clusterOptions), clock)
+    const { self, isSimulatedCopy } = cluster.snapshot
+    // Before the reading is reported, so that no event and no alert claims that a shared volume has stayed behind.
+    if (!signal.aborted && !isSimulatedCopy && needsVolumes(cluster)) await volumes.readConnected(self.nodeId, engine)
     if (signal.aborted) return
     abandon(requestId)
+    const reading = addVolumes(swarm)
+    const processed = { cluster: withNodeVolumes(cluster, volumes.known), previous }
     workers.setReading(host, { ...reading, seenStates: listEarlierStates(processed.cluster.snapshot.tasks) })
     dispatch({ kind: 'reading-received', requestId, host, reading, roundTripMs, tasksAgeMs, processed })
+  }
+
+  function addVolumes(reading: ApiReading): ApiReading {
+    return volumes.known === undefined ? reading : { ...reading, nodeVolumes: volumes.known }
   }
 }
 

@@ -57,7 +57,7 @@ export async function playOutage(outage: Outage, reading: ApiReading, context: P
   const performInCopy = createPerform(
     engines,
     { ...context.terminal, ring: () => {}, quit: () => {} },
-    { clock, startPlanWorker, timeline: history, connect: sockets.connect },
+    { clock, startPlanWorker, timeline: history, connect: sockets.connect, nodeVolumes: reading.nodeVolumes },
   )
   const perform = adapt(confine(performInCopy, { leave, quit }))
   const state = createCopyState(program.state(), outage, engines, clock.now())

@@ -289,6 +289,7 @@ function describeDataLeft({
   what,
   isBack,
   isOfOtherSlot,
+  mayBeShared,
 }: SwarmEvent & { kind: 'data-left' }): EntryText {
   if (from === '') return (what === 'data' ? warning : danger)(`${task} may have started without its data`)
   if (isOfOtherSlot)
@@ -297,9 +298,10 @@ function describeDataLeft({
     return warning(
       `${task} moved ${isBack ? 'back ' : ''}to ${to}, its ${isBack ? 'newer ' : ''}data stayed on ${from}, unless the nodes share this path`,
     )
+  const caveat = mayBeShared ? ', unless the nodes share this volume' : ''
   return isBack
-    ? warning(`${task} moved back to ${to} and its old volume; the newer volume stayed on ${from}`)
-    : danger(`${task} moved to ${to}, its volume stayed on ${from}`)
+    ? warning(`${task} moved back to ${to} and its old volume; the newer volume stayed on ${from}${caveat}`)
+    : danger(`${task} moved to ${to}, its volume stayed on ${from}${caveat}`)
 }
 
 /** Adds the exit code unless the error contains it. */

@@ -1,4 +1,5 @@
 import type { NodeReport } from '../../recording/line.ts'
+import type { NodeVolumes } from '../../swarm/api/volume.ts'
 import type { NodeInventory } from '../../swarm/cluster/data/inventory.ts'
 import type { NodeProblem } from '../../swarm/nodes/node-problem.ts'
 import type { ContainerEnds } from '../../swarm/snapshot/container-end.ts'
@@ -13,7 +14,12 @@ export type NodeTopic =
   /** The container of the failed task that the screen explains. */
   | 'container'
 
-export type NodeAnswer = NodeReport & { readonly inventory?: NodeInventory; readonly containerEnds?: ContainerEnds }
+export type NodeAnswer = NodeReport & {
+  readonly inventory?: NodeInventory
+  /** With an inventory: the volumes of all nodes that have listed theirs. */
+  readonly nodeVolumes?: NodeVolumes | undefined
+  readonly containerEnds?: ContainerEnds
+}
 
 /** The IDs of the nodes that are read for each topic, the most important first. */
 export type NodeNeeds = { readonly [Topic in NodeTopic]: readonly string[] }

@@ -1,6 +1,7 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
 import { hasRun } from '../../swarm/cluster/data/local-data.ts'
+import type { OpenedVolume } from '../../swarm/cluster/data/task-volumes.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement/placement.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -24,6 +25,7 @@ import {
   type ServiceData,
   selectKeptData,
 } from './service-data.ts'
+import { explainUncheckedVolumes, listNodeIds, selectLocalData } from './shared-volumes.ts'
 import { explainJoiningTasks, isWrittenByAll } from './shared-writes.ts'
 
 /** How an operation separates services from their data, as the last reading shows it. */
@@ -57,20 +59,20 @@ export function findTasksLeavingData(
 ): readonly TasksLeavingData[] {
   const closedAfterwards = new Set([entry.node.id, ...closed])
   return [...Map.groupBy(tasks, ({ service }) => service)].flatMap(([service, tasksOfService]) => {
-    const data = findDataOfService(service, cluster)
-    if (data === null || !data.isReplicated) return []
+    const all = findDataOfService(service, cluster)
+    if (all === null || !all.isReplicated) return []
     const open = listNodesWithRoom(service.service, closedAfterwards, cluster)
+    const data = selectLocalData(all, listNodeIds(open), cluster)
     const used = new Set(data.nodes.flatMap(({ nodeId, tasks }) => (tasks > 0 ? nodeId : [])))
     // Another service may free its room, but a replica keeps its own.
     const mayGetRoom = checkOtherNodes(service.service, new Set([...closedAfterwards, ...used]), cluster) !== 'none'
     if (open.length === 0 && !mayGetRoom) return []
     const slots = tasksOfService.map(({ task }) => task.slot)
-    const volumes = listVolumesOfSlots(data, slots)
     // The scheduler prefers a node without a task of the service.
     const joinsReplica = !data.isSharing && open.length > 0 && open.every(({ node }) => used.has(node.id))
-    const { joined = [], left = [] } = Object.groupBy(volumes, volume =>
-      joinsReplica && isWrittenByAll(volume) ? 'joined' : 'left',
-    )
+    const isJoined = (volume: OpenedVolume): boolean => joinsReplica && isWrittenByAll(volume)
+    const joined = listVolumesOfSlots(all, slots).filter(isJoined)
+    const left = listVolumesOfSlots(data, slots).filter(volume => !isJoined(volume))
     const places = { from: [entry.name], to: [], isCertain: open.length > 0 }
     return [{ data, tasks: slots.length, left, joined: { slots, volumes: joined }, ...places, whenTied: 'waits' }]
   })
@@ -93,9 +95,9 @@ export const findDataEffectOfNodeChange = (changed: Node, entry: ClusterNode, co
 /** Pending tasks that can then start on the node, while their data is on other nodes. */
 export function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Risk[] {
   return cluster.services.flatMap(service => {
-    const data = findDataOfService(service, cluster)
-    if (data === null || !data.isReplicated || data.persistentMounts.length === 0 || data.placeIds?.length === 0)
-      return []
+    const all = findDataOfService(service, cluster)
+    if (all === null || !all.isReplicated || all.persistentMounts.length === 0 || all.placeIds?.length === 0) return []
+    const data = selectLocalData(all, [changed.id], cluster)
     const isUsed = data.desiredTasks > 1 && data.nodes.some(({ nodeId }) => nodeId === changed.id)
     const hasDataElsewhere = ({ tasks }: Slot): boolean => {
       if (data.desiredTasks === 1) return !data.placeIds?.includes(changed.id)
@@ -107,6 +109,7 @@ export function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Clus
       .filter(hasDataElsewhere)
       .map(({ name }) => name)
     if (names.length === 0) return []
+    if (data.persistentMounts.length === 0) return explainUncheckedVolumes(data).map(guess)
     const start = (max: number): string => `${formatList(names, max)} may start`
     return guess(
       isUsed
@@ -126,16 +129,17 @@ export function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Clus
  */
 export function findDataEffectOfUpdate(service: Service, present: ServiceData | null, cluster: Cluster): DataEffect {
   if (present === null) return {}
-  const data = selectKeptData(present, service, cluster)
+  const eligibleNodes = findEligibleNodes(service, cluster.nodes)
+  const data = selectLocalData(selectKeptData(present, service, cluster), listNodeIds(eligibleNodes), cluster)
   const nodes = data.nodes.filter(({ tasks }) => tasks > 0)
   if (data.isDown || data.placeIds === null)
     return {
-      otherRisks: explainRestartElsewhere(service, data, cluster).map(guess),
+      otherRisks: [...explainRestartElsewhere(service, data, cluster), ...explainUncheckedVolumes(data)].map(guess),
       updatedServices: nodes.length === 0 ? [] : [data],
     }
   const ids = new Set(nodes.map(({ nodeId }) => nodeId))
   const isTied = !data.isReplicated || checkOtherNodes(service, ids, cluster) !== 'open'
-  const eligible = findEligibleNodes(service, cluster.nodes).map(({ node, name }) => ({ nodeId: node.id, name }))
+  const eligible = eligibleNodes.map(({ node, name }) => ({ nodeId: node.id, name }))
   const isReturn = isReturnToEarlierNode(data, eligible)
   const tasksLeaving = {
     data,

@@ -5,6 +5,7 @@ import type { Risk } from '../risks/risk.ts'
 import { type DataEffect, explainJoinedVolumes } from './data-effect.ts'
 import { explainAnonymousVolumes, explainTaskFolder, explainTasksLeavingData } from './explain-data-loss.ts'
 import { guessMovedBindings } from './moved-bindings.ts'
+import { explainUncheckedVolumes } from './shared-volumes.ts'
 
 /** Explains which tasks lose access to their data, by the last reading. `explainPlannedData` replaces the guesses. */
 export function explainDataEffects(operations: readonly Operation[], cluster: Cluster): readonly Risk[] {
@@ -23,8 +24,10 @@ export function explainDataEffects(operations: readonly Operation[], cluster: Cl
 export function explainDataEffect(effects: readonly DataEffect[], cluster: Cluster): readonly Risk[] {
   const tasksLeaving = effects.flatMap(effect => effect.tasksLeaving ?? [])
   const updatedServices = new Set(effects.flatMap(effect => effect.updatedServices ?? []))
+  const moved = new Map(tasksLeaving.map(({ data }) => [data.id, data]))
   return [
     ...explainTasksLeavingData(tasksLeaving).map(guess),
+    ...[...moved.values()].flatMap(explainUncheckedVolumes).map(guess),
     ...explainJoinedVolumes(tasksLeaving).map(guess),
     ...guessMovedBindings(tasksLeaving, cluster),
     ...explainAnonymousVolumes([...updatedServices]).map(guess),

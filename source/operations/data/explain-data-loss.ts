@@ -47,9 +47,13 @@ export function explainEmptyStart(
   const explain = (max: number): string =>
     data.placeIds === null
       ? explainUnknownPlace(data, max)
-      : `${start(max)} ${hasRunThere ? 'without its data' : 'empty'} on ${where}: the data of ${data.name} is on ${formatPlaces(data, max)}`
+      : `${start(max)} ${hasRunThere ? 'without its data' : 'empty'} on ${where}: the data of ${data.name} is on ${formatPlaces(data, max)}${formatVolumeCaveat(data)}`
   return { ...danger('data-left', data, explain), ...(data.isDown ? offerTieBeforeStart(data) : {}) }
 }
+
+/** The "unless" of external volumes. */
+export const formatVolumeCaveat = ({ persistentMounts }: ServiceData): string =>
+  persistentMounts.some(isPath) ? '' : formatSharingCaveat(persistentMounts)
 
 /** For replicas with a volume each, if Swarm may give them each other's nodes. `start`: `may start`. */
 export function explainMixedSlots(data: ServiceData, start = 'may start'): Risk {
@@ -189,7 +193,7 @@ export const formatMounts = (mounts: readonly Mount[], max?: number): string =>
 /** The engine creates a missing volume, but rejects a task if a path is missing. A path may be on shared storage. */
 function formatPathNote(mounts: readonly Mount[]): string {
   const paths = mounts.filter(isPath)
-  if (paths.length === 0) return ''
+  if (paths.length === 0) return formatSharingCaveat(mounts)
   return `, unless the nodes share ${formatMounts(paths)}; no task starts where the path is missing`
 }
 

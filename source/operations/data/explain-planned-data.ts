@@ -6,7 +6,7 @@ import { acceptsDataLoss } from '../../swarm/cluster/data/accepted-risk.ts'
 import { isSameMachine } from '../../swarm/cluster/data/local-data.ts'
 import { findDataFolder } from '../../swarm/cluster/data/store-data.ts'
 import { dropRepeatedVolumes, listOpenedVolumes } from '../../swarm/cluster/data/task-volumes.ts'
-import { findAllowedNodes } from '../../swarm/cluster/placement/placement.ts'
+import { findAllowedNodes, findEligibleNodes } from '../../swarm/cluster/placement/placement.ts'
 import { readPreviousVersion } from '../../swarm/cluster/updates/task-version.ts'
 import { listPresentCrashes } from '../../swarm/cluster/updates/versions.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
@@ -33,6 +33,7 @@ import {
   type ServiceData,
   selectKeptData,
 } from './service-data.ts'
+import { explainUncheckedVolumes, listNodeIds, selectLocalData } from './shared-volumes.ts'
 import { explainJoiningTasks, explainSharedData, isWrittenByAll } from './shared-writes.ts'
 
 /** Explains which tasks leave their data, ports or socket. Tasks that stay on their node or stay pending are left out. */
@@ -43,8 +44,12 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
     const next = plan.newSettings?.get(present.id)
     const isAccepted = present.isAccepted || (next !== undefined && acceptsDataLoss(next))
     const data = { ...present, isAccepted, ...(rolledBack.includes(present.id) && { isRolledBack: true as const }) }
-    const kept = next === undefined ? data : selectKeptData(data, next, cluster)
-    return { data, kept, moves: movesByService.get(data.id) ?? [] }
+    const moves = movesByService.get(data.id) ?? []
+    const mounted = next === undefined ? data : selectKeptData(data, next, cluster)
+    // A rollback during retries may get another node than the planned one.
+    const isOpen = data.isRolledBack && data.isDown && next !== undefined
+    const to = isOpen ? listNodeIds(findEligibleNodes(next, cluster.nodes)) : listDestinations(moves)
+    return { data, kept: selectLocalData(mounted, to, cluster), moves }
   })
   const scaled = planned.filter(({ data }) =>
     plan.operations.some(
@@ -59,9 +64,10 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
       const risks = explainNewTasks(kept, moves, mayReturnToData(kept, plan, cluster))
       return risks.length > 0 ? risks : explainRollbackDuringRetries(kept, cluster)
     }),
+    ...planned.flatMap(({ kept }) => explainUncheckedVolumes(kept)),
     ...planned.flatMap(({ data, moves }) => explainPlannedSharing(data, moves, plan, cluster)),
     ...planned.flatMap(({ data, moves }) => explainPlannedBindings(data, moves, plan, cluster)),
-    ...scaled.flatMap(({ data, moves }) => explainRemovedReplicas(data, moves)),
+    ...scaled.flatMap(({ kept, moves }) => explainRemovedReplicas(kept, moves)),
     ...planned.flatMap(({ data, moves }) => explainStoppedTasks(data, moves, plan)),
     ...planned.flatMap(({ data, moves }) => (leavesTaskFolder(data, moves, plan) ? explainTaskFolder(data) : [])),
     ...(plan.sharedData ?? []).flatMap(explainSharedData),
@@ -69,8 +75,17 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
   ]
 }
 
+const listDestinations = (moves: readonly PlannedMove[]): readonly string[] => [
+  ...new Set(moves.flatMap(({ to }) => to?.map(({ nodeId }) => nodeId) ?? [])),
+]
+
 /** Explains the data on nodes that have no task of the service after its moves. */
-export function explainEmptiedNodes(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
+export function explainEmptiedNodes(
+  all: ServiceData,
+  moves: readonly PlannedMove[],
+  cluster: Cluster,
+): readonly Risk[] {
+  const data = selectLocalData(all, listDestinations(moves), cluster)
   const nodes = data.nodes.filter(({ nodeId, tasks }) => tasks > 0 && isEmptied(nodeId, data, moves))
   const slots = data.slots.filter(({ nodeIds }) => nodes.some(({ nodeId }) => nodeIds.includes(nodeId)))
   const volumes = dropRepeatedVolumes(slots.flatMap(slot => slot.volumes))

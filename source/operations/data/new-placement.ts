@@ -1,6 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { sortVolumes } from '../../swarm/cluster/data/node-volumes.ts'
 import type { NodeBindings } from '../../swarm/cluster/placement/node-bindings.ts'
 import {
   findBindings,
@@ -101,11 +102,14 @@ function findUntied(
   const allowedAsBefore = findAllowedNodes(entry.service, nodes)
   const allowed = findAllowedNodes(next, wantsNodes ? allowedAsBefore : nodes)
   const successorId = findRejoinedNode(home.node.id, cluster)?.node.id
-  const others = allowed
-    .filter(({ node }) => node.id !== home.node.id && node.id !== successorId)
-    .map(({ name }) => name)
+  const otherNodes = allowed.filter(({ node }) => node.id !== home.node.id && node.id !== successorId)
+  const { left } = sortVolumes(data, { from: [home.node.id], to: otherNodes.map(({ node }) => node.id) }, cluster)
+  if (left.length === 0 && !hasSolePort) return null
+  const others = otherNodes.map(({ name }) => name)
   const isByEdit = allowed.some(node => !allowedAsBefore.includes(node))
-  return others.length > 0 && others.length < allowed.length ? { entry, home, others, isByEdit, data, ports } : null
+  return others.length > 0 && others.length < allowed.length
+    ? { entry, home, others, isByEdit, data: left, ports }
+    : null
 }
 
 function explainUntied(untied: UntiedService, cluster: Cluster): Risk {

@@ -31,6 +31,8 @@ export type ServiceData = {
   readonly name: string
   /** The volumes and paths of all its slots that outlive a task. */
   readonly persistentMounts: readonly OpenedVolume[]
+  /** The shared volumes that its next node may lack. Set by `selectLocalData`. */
+  readonly uncheckedVolumes?: readonly OpenedVolume[]
   /** Its present slots, or those that it had before a stop. */
   readonly slots: readonly SlotData[]
   /** Two of its replicas have worked on one node, and so share the volumes that have one name for all slots. */

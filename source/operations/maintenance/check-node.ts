@@ -177,6 +177,7 @@ function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']
     ...fail('data'),
     ...fail('port'),
     ...mention('data', 'slow-stop'),
+    ...mention('data', 'unchecked-volume'),
     ...mention('socket', 'worker-socket'),
     ...mention('rejected', 'other-system'),
   ]

@@ -20,6 +20,7 @@ import { explainEndlessRuns } from '../consequences/task-replacement.ts'
 import { explainAdmitted } from '../data/data-effect.ts'
 import { formatEmptyStartElsewhere, formatMounts } from '../data/explain-data-loss.ts'
 import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
+import { explainUncheckedVolumes, sortServiceVolumes } from '../data/shared-volumes.ts'
 import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { formatLock, readLock } from '../maintenance/lock.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
@@ -199,10 +200,15 @@ function judgeMove(
   // Some services stay with their data only because no second node meets their constraints. A returning node meets them already.
   // Advice about managers ties such services first.
   const untied = meets === undefined || entry === undefined ? [] : listUntiedServices(meets, cluster)
-  const endangered = [...new Set([...(entry === undefined ? [] : [entry]), ...untied, ...waiting])].filter(mayHaveData)
+  const withData = [...new Set([...(entry === undefined ? [] : [entry]), ...untied, ...waiting])].filter(mayHaveData)
+  const sortMounts = (one: ClusterService) => sortServiceVolumes(one, nodeIds ?? [], cluster)
+  const endangered = withData.filter(one => sortMounts(one).left.length > 0)
   if (isTip && endangered.length > 0) return [adviseInsteadOfMove(entry, endangered, cluster)]
   const risks = [
     ...endangered.map(one => warnOfEmptyStart(one, cluster)),
+    ...withData.flatMap(one =>
+      explainUncheckedVolumes({ ...one.service, uncheckedVolumes: sortMounts(one).unchecked }),
+    ),
     ...waiting.flatMap(one => explainWaitingUpdate(one, cluster)),
   ]
   return risks.some(({ kind }) => kind === 'shared-writes') ? [] : [{ ...remedy, risks }]

@@ -15,7 +15,7 @@ import { readLock } from '../maintenance/lock.ts'
 import { formatDockerCommand } from '../operation.ts'
 import { guardRemedies } from './guard-remedies.ts'
 import { correctUnknownKey, followRenamedNode } from './remedies-for-constraint.ts'
-import { listDataRecoverySteps, remediesForUnsafeDatabase } from './remedies-for-data.ts'
+import { listDataRecoverySteps, remediesForUnsafeDatabase, remedyForUncheckedVolumes } from './remedies-for-data.ts'
 import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
   remediesForDeadManager,
@@ -187,6 +187,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [...remediesForFailure(finding.task, finding.spec, cluster), showTasks('Check what failed')]
     case 'data-left':
       return remediesForLeftData(finding, cluster)
+    case 'unchecked-volume':
+      return [remedyForUncheckedVolumes(finding.moved)]
     case 'node-down': {
       const maintainedBy = subject.detail
       if (maintainedBy !== undefined) return remediesForMaintainedNode(nodeId, its, maintainedBy)

@@ -34,10 +34,16 @@ export function listDataRecoverySteps(missing: MissingData, cluster: Cluster): r
   return [...preparation, preparation.length === 0 ? tie : { ...tie, action: undefined }]
 }
 
+export function remedyForUncheckedVolumes({ mounts, currentNodeName }: MissingData): Proposal {
+  const names = mounts.map(formatMountName)
+  const instruction = `On ${currentNodeName}, check the driver and the options of ${formatNames(names)}`
+  return manualRemedy('look', instruction, formatShellCommand(['docker', 'volume', 'inspect'], names))
+}
+
 function listComparisonSteps(missing: MissingData): readonly Proposal[] {
   const { entry, mounts, nodeNames } = missing
   const condition = isOnlyCache(missing) ? ', if this data matters' : ''
-  const differsByNode = findPersistentMounts(entry).some(({ source }) => source.includes('.Node.'))
+  const differsByNode = findPersistentMounts(entry).some(({ isPerNode }) => isPerNode)
   return [
     manualRemedy(
       'look',

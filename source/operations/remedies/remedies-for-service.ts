@@ -2,14 +2,10 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { lazy } from '../../basics/memoize.ts'
 import type { AdviceEffect } from '../../swarm/cluster/advice-effect.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import {
-  findNodeLocalMounts,
-  findPersistentMounts,
-  formatMountName,
-  isPath,
-} from '../../swarm/cluster/data/local-data.ts'
+import { findNodeLocalMounts, formatMountName, isPath } from '../../swarm/cluster/data/local-data.ts'
+import { sortVolumes } from '../../swarm/cluster/data/node-volumes.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/data/store-data.ts'
-import { fillMountsForTasks } from '../../swarm/cluster/data/task-volumes.ts'
+import { fillMountsForTasks, listOpenedVolumes } from '../../swarm/cluster/data/task-volumes.ts'
 import { findBindings, listSolePorts } from '../../swarm/cluster/placement/node-bindings.ts'
 import {
   evaluatePlacement,
@@ -128,7 +124,9 @@ export function offerAbsentNodes({ service, isBelowTarget }: ClusterService, clu
 function offerTie(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { service, slots } = entry
   const [task] = slots.flatMap(({ runningTasks }) => runningTasks)
-  if (task === undefined || findPersistentMounts(entry).every(isPath)) return []
+  if (task === undefined) return []
+  const volumes = listOpenedVolumes(service, task, cluster)
+  if (sortVolumes(volumes, { from: [task.nodeId], to: [] }, cluster).left.every(isPath)) return []
   const format = (names: string, count: number): string =>
     `Limit ${count === 1 ? names : `each of ${names}`} to the node with its data, ${ALSO_AT_SOURCE}, if its data matters and the volume is not shared. It then waits for that node`
   const tie = { nodeId: task.nodeId, tasks: 'kept' } as const

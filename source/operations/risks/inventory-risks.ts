@@ -9,11 +9,14 @@ import {
   isPullFailing,
   runsImage,
 } from '../../swarm/cluster/data/inventory.ts'
+import { isShareOnSomeNode } from '../../swarm/cluster/data/node-volumes.ts'
 import { findTaskData } from '../../swarm/cluster/data/store-data.ts'
+import { fillMountsForTasks } from '../../swarm/cluster/data/task-volumes.ts'
+import { findEligibleNodes } from '../../swarm/cluster/placement/placement.ts'
 import { explainTaskData } from '../data/explain-data-loss.ts'
 import { danger, listSubjects, type Risk, warning } from './risk.ts'
 import type { RiskKind } from './risk-kinds.ts'
-import { hasDigest, type ServiceMove } from './service-moves.ts'
+import { hasDigest, MAX_EXAMINED_NODES, type ServiceMove } from './service-moves.ts'
 
 /**
  * The risks of moves that no spec shows: an image that the next node can't get, and data in a volume that the image
@@ -36,7 +39,7 @@ export const isConfirmed = ({ kind }: Pick<Risk, 'kind'>): boolean => !Object.ha
 
 /** Whether reading the nodes would confirm the risk, or rule it out. */
 export const canNodesSettle = (risk: Pick<Risk, 'kind'>): boolean =>
-  !isConfirmed(risk) && risk.kind !== 'needs-login' && risk.kind !== 'no-volume'
+  risk.kind === 'unchecked-volume' || (!isConfirmed(risk) && risk.kind !== 'needs-login' && risk.kind !== 'no-volume')
 
 /** Whether a risk of the inventory is about data. All its other risks are about images. */
 export const isAboutData = ({ kind }: Pick<Risk, 'kind'>): boolean =>
@@ -152,10 +155,17 @@ export function listInventoryNeeds(
   )
   // One container shows the volumes of its image, and the connected manager needs no login.
   const hosts = linked.filter(stopsServer).flatMap(({ from }) => from.find(({ isSelf }) => isSelf) ?? from.slice(0, 1))
+  const sharers = linked.flatMap(move => listNodesThatNeedShare(move, cluster))
   // The nodes of a simulated copy would invent their answers.
-  const nodes = cluster.snapshot.isSimulatedCopy ? [] : [...hosts, ...receivers]
+  const nodes = cluster.snapshot.isSimulatedCopy ? [] : [...hosts, ...receivers, ...sharers]
   return {
     images: [...new Set(doubtful.map(({ entry }) => entry.service.image))],
     nodeIds: [...new Set(nodes.flatMap(({ node }) => (node.state === 'down' ? [] : node.id)))],
   }
+}
+
+/** The nodes that show whether a volume that was created by hand is the same everywhere. Empty unless one engine has it as a share. */
+function listNodesThatNeedShare({ entry, from }: LinkedMove, cluster: Cluster): readonly ClusterNode[] {
+  const hasShare = fillMountsForTasks(entry.service.mounts, entry, cluster).some(one => isShareOnSomeNode(one, cluster))
+  return hasShare ? [...from, ...findEligibleNodes(entry.service, cluster.nodes).slice(0, MAX_EXAMINED_NODES)] : []
 }

@@ -60,6 +60,8 @@ export const RISK_COLOURS = {
   'no-volume': 'yellow',
   /** A label accepts the harm to the data of a well-known store, that store is often a cache, or it returns to older data. */
   'tolerated-loss': 'yellow',
+  /** A task moves with a shared volume that was created by hand, and its next node may lack that volume. */
+  'unchecked-volume': 'yellow',
   /** The nodes that have a volume ignore its new options. */
   'old-options': 'yellow',
   /** A volume gets another path, a tag loses its version, or a return to the previous storage leaves the latest data. */
@@ -234,7 +236,7 @@ const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = 
   'no-address': ['long-outage', 'outage', 'shortage'],
   rejected: ['local-image', 'needs-login', 'other-system'],
   'local-image': ['needs-login'],
-  'data-left': ['data-unused', 'untied'],
+  'data-left': ['data-unused', 'untied', 'unchecked-volume'],
   'data-deleted': ['image-volume', 'no-volume'],
   'image-volume': ['no-volume'],
   'stays-short': MISSING_TASKS,

@@ -107,7 +107,7 @@ const listOpenIds = (service: Service, closed: readonly string[], { nodes }: Clu
         .filter(id => !closed.includes(id))
 
 /** In a large swarm, these nodes stand for the others: each one needs a login. */
-const MAX_EXAMINED_NODES = 20
+export const MAX_EXAMINED_NODES = 20
 
 export const hasDigest = ({ image }: Service): boolean => image.includes('@')
 

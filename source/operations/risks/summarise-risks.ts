@@ -67,6 +67,7 @@ const HEADLINES: Readonly<Partial<Record<RiskKind, Headline>>> = {
     least: 3,
     format: risks => `${risks.every(({ isCertain }) => isCertain) ? 'start' : 'may start'} without their data`,
   },
+  'unchecked-volume': { least: 3, format: () => 'need their shared volumes on their next nodes too' },
   'port-moves': { least: 3, format: risks => `${formatChance(risks)}take their host ports to another node` },
   'port-closes': { least: 2, format: () => 'close their host ports on the nodes that they leave' },
   untied: { least: 2, format: () => 'may later run without their data or address' },

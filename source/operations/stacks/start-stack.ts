@@ -2,6 +2,7 @@ import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { sortVolumes } from '../../swarm/cluster/data/node-volumes.ts'
 import { canTakeTasks, formatUnavailability } from '../../swarm/cluster/placement/placement.ts'
 import {
   DATA_NODES_LABEL,
@@ -143,10 +144,11 @@ function findStartWithoutData(
   { before, after }: WatchedOperation,
 ): Progress | null {
   const stopped = before.serviceById.get(service.id)?.service
-  const hasVolume = service.mounts.some(({ dataAfterMove }) => dataAfterMove === 'volume')
-  const kept = stopped === undefined || !hasVolume ? [] : listKeptDataNodes(stopped, before)
+  const kept = stopped === undefined ? [] : listKeptDataNodes(stopped, before)
   const other = slots.map(({ liveTask }) => liveTask?.nodeId ?? '').find(id => id !== '' && !kept.includes(id))
   if (kept.length === 0 || other === undefined) return null
+  const { left } = sortVolumes(service.mounts, { from: kept, to: [other] }, after)
+  if (!left.some(({ dataAfterMove }) => dataAfterMove === 'volume')) return null
   const dataNodes = kept.map(id => formatNodeName(id, before))
   return failed({ kind: 'started-without-data', service: service.name, node: formatNodeName(other, after), dataNodes })
 }

@@ -39,8 +39,8 @@ export type CaseWarning = {
   readonly services: readonly string[]
   readonly text: string
   readonly remedy: string
-  /** Only for a moved port and a worker's socket. */
-  readonly kind?: 'port-moves' | 'worker-socket'
+  /** Only for a moved port, a worker's socket and a shared volume. */
+  readonly kind?: 'port-moves' | 'worker-socket' | 'unchecked-volume'
 }
 
 /** The worst first. */

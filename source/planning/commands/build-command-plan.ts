@@ -54,6 +54,8 @@ export type CommandEnd = Pick<
   readonly imageLookups: ReadonlyMap<string, ImageLookup>
   readonly stackServices: readonly StackService[]
   readonly stackNetworks: readonly StackNetwork[]
+  /** The volumes that were read after the command, in place of those of the reading. */
+  readonly nodeVolumes?: ApiReading['nodeVolumes']
 }
 
 type Runs = readonly [CommandRun, ...CommandRun[]]

@@ -115,8 +115,11 @@ export function openCommandCopy(original: InitialSwarm): CommandCopy {
     const runs = [addRacedNodes(shown), ...others.map(addRacedNodes)] as const
     const [{ copy }] = runs
     const baseline = copy.isIdle ? null : runWithoutCommand(copy.world.now)
+    const { sharedPaths = [] } = initial.reading
+    const { nodeVolumes = initial.reading.nodeVolumes } = end
+    const reading = { ...initial.reading, nodeVolumes }
     const plan = buildCommandPlan({
-      reading: initial.reading,
+      reading,
       runs,
       baseline,
       writes,
@@ -128,10 +131,9 @@ export function openCommandCopy(original: InitialSwarm): CommandCopy {
     if (whatIf === undefined) return plan
     if (judgePlan(plan) === 'failed' || plan.quorum.after.canLose < 0 || copy.swarm.raft.leaderId === '')
       return { ...plan, whatIf: null }
-    const { sharedPaths = [] } = initial.reading
-    const readRun = (run: CommandRun): ApiReading => ({ ...readCopy(run.copy), sharedPaths })
+    const readRun = (run: CommandRun): ApiReading => ({ ...readCopy(run.copy), sharedPaths, nodeVolumes })
     const after = [readRun(runs[0]), ...others.slice(0, MAX_OTHER_PLACEMENTS).map(readRun)] as const
-    const before = baseline === null ? initial.reading : readRun(baseline)
+    const before = baseline === null ? reading : readRun(baseline)
     return { ...plan, whatIf: findWorsenedCases(before, after, whatIf.zoneLabel) }
   }
 

@@ -8,6 +8,7 @@ import { isInvalidNode, isLiveTask, type StoredService } from '../../simulator/s
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { isShareOnSomeNode } from '../../swarm/cluster/data/node-volumes.ts'
 import { isPerSlot } from '../../swarm/cluster/data/task-volumes.ts'
 import { isSecretName } from '../../swarm/masking/masking.ts'
 import { stackOf } from '../../swarm/snapshot/service.ts'
@@ -189,9 +190,9 @@ function findLoweredLimit({ service, cluster }: Pick<Subject, 'service' | 'clust
 }
 
 /** Constraints that leave one node for each replica count as a pin, unless each slot has its own volume. */
-function findUnpinnedVolumes({ service: { spec }, swarm }: Subject): readonly string[] {
+function findUnpinnedVolumes({ service: { spec }, swarm, cluster }: Subject): readonly string[] {
   const { mounts, constraints, mode } = readSpec(spec)
-  const volumes = mounts.filter(({ dataAfterMove }) => dataAfterMove === 'volume')
+  const volumes = mounts.filter(mount => mount.dataAfterMove === 'volume' && !isShareOnSomeNode(mount, cluster))
   if (mode.kind !== 'replicated' || mode.replicas === 0 || volumes.length === 0) return []
   const nodes = Object.values(swarm.nodes).filter(node => matchesConstraints(spec.TaskTemplate, node))
   const mayExchangeNodes = constraints.length > 0 && !volumes.some(isPerSlot)

@@ -81,7 +81,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ...describe(['loses-rollback'], () => warning('update', "a rollback can't return to the earlier spec afterwards")),
     ...describe(['data-unreadable', 'data-misplaced', 'data-abandoned', 'data-deleted'], formatDataRisk),
     ...describe(['shared-writes', 'tolerated-loss', 'may-miss-data', 'slow-stop'], formatDataRisk),
-    ...describe(['image-volume', 'no-volume', 'unsafe-database'], formatDataRisk),
+    ...describe(['image-volume', 'no-volume', 'unsafe-database', 'unchecked-volume'], formatDataRisk),
     ...describe(['old-options'], warnOf('update')),
     ...describeRisks(listDataRisks(effects, context), formatDataRisk).slice(0, 1),
     ...describe(['port-moves'], risk => (risk.weight === 'info' ? null : warning('port', clauseOf(risk)))),
@@ -264,7 +264,7 @@ function listDataRisks({ id, after, moves, risks }: ServiceEffects, { run, clust
     .toSorted((one, other) => Number(other.isCertain === true) - Number(one.isCertain === true))
   if (entry === undefined || data === null) return left
   if (after !== undefined)
-    return [...left, ...explainEmptiedNodes(selectKeptData(data, readSpec(after.spec), cluster), moves)]
+    return [...left, ...explainEmptiedNodes(selectKeptData(data, readSpec(after.spec), cluster), moves, cluster)]
   const successor = findRenamedService(entry, run)
   const hasData = ({ node }: ClusterNode): boolean => data.nodes.some(({ nodeId }) => nodeId === node.id)
   if (successor !== null && findAllowedNodes(successor, cluster.nodes).every(hasData)) return []

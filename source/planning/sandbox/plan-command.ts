@@ -7,6 +7,7 @@ import type { CommandPlan } from '../../operations/commands/command-plan.ts'
 import { findPlannableWords } from '../../operations/commands/plannable-command.ts'
 import { ListenError } from '../../simulator/server/unix-sockets.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
+import type { NodeVolumes } from '../../swarm/api/volume.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import type { CommandEnd } from '../commands/build-command-plan.ts'
@@ -29,7 +30,9 @@ export async function planCommand(options: PlanOptions): Promise<PlannedCommand>
     const end = await runOnCopy(copy, options)
     const stackServices = await readDeployedServices(dockerWords, options.environment)
     const stackNetworks = await readDeployedNetworks(dockerWords, options.environment)
-    return { ok: true, plan: await copy.finish({ ...end, dockerWords, stackServices, stackNetworks }) }
+    const finish = async (nodeVolumes?: NodeVolumes): Promise<CommandPlan> =>
+      copy.finish({ ...end, dockerWords, stackServices, stackNetworks, nodeVolumes })
+    return { ok: true, plan: await finish(), planAgain: finish }
   } catch (error) {
     if (error instanceof ListenError) return notRun(error.message)
     if (error instanceof Error && 'syscall' in error) return notRun(`Can't run the command: ${error.message}`)
@@ -39,7 +42,12 @@ export async function planCommand(options: PlanOptions): Promise<PlannedCommand>
 
 /** `no-reading`: a part of the swarm can't be read. `not-run`: the command can't be started. `text`: one sentence. */
 export type PlannedCommand =
-  | { readonly ok: true; readonly plan: CommandPlan }
+  | {
+      readonly ok: true
+      readonly plan: CommandPlan
+      /** Judges the same requests with the volumes of the nodes. The command does not run again. */
+      readonly planAgain: (nodeVolumes: NodeVolumes) => Promise<CommandPlan>
+    }
   | { readonly ok: false; readonly reason: 'no-reading' | 'not-run'; readonly text: string }
 
 /** A `CommandCopy`, in this thread or in another one. */

@@ -19,11 +19,17 @@ import type { StoredTask } from '../../simulator/state/objects.ts'
 import { tasksOfNode } from '../../simulator/state/store.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { isLossAccepted, isNodeAccepted } from '../../swarm/cluster/data/accepted-risk.ts'
-import { findNodeLocalMounts } from '../../swarm/cluster/data/local-data.ts'
 import { findAllowedNodes } from '../../swarm/cluster/placement/placement.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import type { Baseline } from './baseline.ts'
-import { explainFate, explainLeftData, explainLostBindings, type FateContext } from './explain-fate.ts'
+import {
+  explainFate,
+  explainLeftData,
+  explainLostBindings,
+  type FateContext,
+  sortLostVolumes,
+  warnOfUncheckedVolumes,
+} from './explain-fate.ts'
 import { countOpenNodes } from './limit-work.ts'
 import { listLostTasks, type OutageRun, type SlotFate, simulateOutage } from './simulate-outage.ts'
 
@@ -37,10 +43,12 @@ export function buildCase(baselines: Baselines, outage: Outage, seeds: readonly 
   const impacts = baselines.flatMap(baseline =>
     seeds.map(seed => {
       const run = quorum.hasQuorum ? simulateOutage(baseline, nodeIds, seed) : abandonTasks(baseline, nodeIds)
-      return { services: listServiceImpacts(baseline, run, quorum), memory: listMemoryImpacts(baseline, run) }
+      const warnings = warnOfUncheckedVolumes(run.fates, baseline.cluster)
+      return { services: listServiceImpacts(baseline, run, quorum), memory: listMemoryImpacts(baseline, run), warnings }
     }),
   )
   const services = keepWorstOfServices(impacts.map(impact => impact.services))
+  const unchecked = new Map(impacts.flatMap(({ warnings }) => warnings).map(warning => [warning.text, warning]))
   return {
     kind: outage.kind,
     name: outage.name,
@@ -51,7 +59,7 @@ export function buildCase(baselines: Baselines, outage: Outage, seeds: readonly 
     services,
     memory: keepFullestOfNodes(impacts.map(({ memory }) => memory)),
     sampledFrom: [],
-    warnings: explainLostBindings(services, outage, baselines[0].cluster),
+    warnings: [...explainLostBindings(services, outage, baselines[0].cluster), ...unchecked.values()],
   }
 }
 
@@ -93,7 +101,8 @@ function listServiceImpacts(baseline: Baseline, run: OutageRun, quorum: QuorumIm
     const entry = cluster.serviceById.get(id)
     if (entry === undefined) return []
     const { service } = entry
-    const hasData = findNodeLocalMounts(service).length > 0
+    const hasTaskVolume = service.mounts.some(({ dataAfterMove }) => dataAfterMove === 'task-volume')
+    const hasData = hasTaskVolume || sortLostVolumes(fates, entry, cluster).left.length > 0
     const counts = countTasks(tasksByService.get(id) ?? [], fates, run)
     const effect = findEffect(counts, fates, hasData)
     // A task that fails by itself on another node serves at times that the copy cannot predict.

@@ -5,6 +5,7 @@ import { formatList } from '../../basics/name-lists.ts'
 import { formatMounts } from '../../operations/data/explain-data-loss.ts'
 import { FOLLOW_HOST_PORT, formatPortsWithVerb, WORKER_SOCKET } from '../../operations/data/moved-bindings.ts'
 import { findDataOfService } from '../../operations/data/service-data.ts'
+import { formatNeededVolumes } from '../../operations/data/shared-volumes.ts'
 import { isWrittenByAll } from '../../operations/data/shared-writes.ts'
 import { createCandidate } from '../../operations/rebalance/candidate.ts'
 import { measureOccupancy } from '../../operations/rebalance/spread.ts'
@@ -16,9 +17,10 @@ import type { StoredTask } from '../../simulator/state/objects.ts'
 import { listObjects } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findNodeLocalMounts } from '../../swarm/cluster/data/local-data.ts'
+import { findNodeLocalMounts, mayNodesShare } from '../../swarm/cluster/data/local-data.ts'
+import { type SortedVolumes, sortVolumes } from '../../swarm/cluster/data/node-volumes.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/data/store-data.ts'
-import { dropRepeatedVolumes, listOpenedVolumes } from '../../swarm/cluster/data/task-volumes.ts'
+import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/data/task-volumes.ts'
 import { listSolePorts, mayLoseManager } from '../../swarm/cluster/placement/node-bindings.ts'
 import { formatNamedObstacles } from '../../swarm/cluster/placement/pending-tasks.ts'
 import { maskMessage } from '../../swarm/masking/mask-message.ts'
@@ -67,11 +69,11 @@ export function explainFate(fate: SlotFate, context: FateContext): CauseAndRemed
 
 /** `fates`: those of the lost tasks. The successor of one may open the volumes of another replica. */
 export function explainLeftData(fates: readonly SlotFate[], { entry, cluster, lostOn }: FateContext): CauseAndRemedy {
-  const { service, slots } = entry
+  const { slots } = entry
   const { anonymousVolumes = [], isSharing = false } = findDataOfService(entry, cluster) ?? {}
-  const left = dropRepeatedVolumes(fates.flatMap(({ lost }) => listOpenedVolumes(service, lost, cluster)))
+  const { left } = sortLostVolumes(fates, entry, cluster)
   const mounts = [...left, ...anonymousVolumes]
-  const mayBeShared = mounts.every(({ dataAfterMove }) => dataAfterMove === 'path')
+  const mayBeShared = mounts.every(mayNodesShare)
   const cause = `${formatMounts(mounts)} ${mounts.length === 1 ? 'stays' : 'stay'} on ${formatList(lostOn)}${mayBeShared ? ', unless the nodes share it' : ''}`
   const meetsReplica = (fate: SlotFate): boolean =>
     fate.kind === 'replaced' && slots.some(({ liveTask }) => liveTask?.nodeId === fate.successor.nodeId)
@@ -82,6 +84,30 @@ export function explainLeftData(fates: readonly SlotFate[], { entry, cluster, lo
     }
   return { cause, remedy: `${SHARE_DATA}, or tie the service to its node so that it never starts empty` }
 }
+
+/** Sorts the volumes of the lost tasks of one service by what their successors find. */
+export function sortLostVolumes(
+  fates: readonly SlotFate[],
+  { service }: ClusterService,
+  cluster: Cluster,
+): SortedVolumes<OpenedVolume> {
+  const volumes = dropRepeatedVolumes(fates.flatMap(({ lost }) => listOpenedVolumes(service, lost, cluster)))
+  const to = fates.flatMap(fate => (fate.kind === 'replaced' ? fate.successor.nodeId : []))
+  return sortVolumes(volumes, { from: fates.map(({ lost }) => lost.nodeId), to }, cluster)
+}
+
+export function warnOfUncheckedVolumes(fates: readonly SlotFate[], cluster: Cluster): readonly CaseWarning[] {
+  const replaced = fates.filter(({ kind }) => kind === 'replaced')
+  return [...Map.groupBy(replaced, ({ lost }) => cluster.serviceById.get(lost.serviceId))].flatMap(([entry, own]) => {
+    const unchecked = entry === undefined ? [] : sortLostVolumes(own, entry, cluster).unchecked
+    if (entry === undefined || unchecked.length === 0) return []
+    const { name } = entry.service
+    const text = `${name}: ${formatNeededVolumes(unchecked)}`
+    return { kind: 'unchecked-volume', services: [name], text, remedy: INSPECT_VOLUME }
+  })
+}
+
+const INSPECT_VOLUME = 'Check it with docker volume inspect on each node that can run the service'
 
 /** Warns of the services that run again, but not at their address or not on a manager. */
 export function explainLostBindings(

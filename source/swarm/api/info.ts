@@ -24,7 +24,7 @@ import type { ApiNode } from './node.ts'
 import type { ApiService } from './service.ts'
 import { DRIVER } from './service-spec.ts'
 import type { ApiTask } from './task.ts'
-import type { ApiVolume } from './volume.ts'
+import type { ApiVolume, NodeVolumes } from './volume.ts'
 
 /** The part of the answer to `GET /info` that concerns the swarm. Source: moby/moby api/types/system/info.go */
 export interface ApiInfo extends ValueOf<typeof INFO_FIELDS> {}
@@ -65,6 +65,8 @@ export type ApiReading = {
   readonly clusterVolumes?: readonly ApiVolume[]
   /** The user's `shared-paths`. They are no answer of the manager, but every copy of the swarm needs them. */
   readonly sharedPaths?: readonly string[]
+  /** From separate requests, also to other engines and at earlier times. */
+  readonly nodeVolumes?: NodeVolumes | undefined
   /** The tasks whose containers the user has stopped in this dashboard. Swarm reports their ends like crashes. */
   readonly restartedTaskIds?: readonly string[]
 }

@@ -22,6 +22,12 @@ export type ApiVolumes = {
   readonly Warnings?: readonly string[] | null
 }
 
+/** By the name of a volume: the network share or the plugin that has its data. `null`: the node itself has it. */
+export type VolumeShares = ReadonlyMap<string, string | null>
+
+/** By node ID, for the engines that have listed their volumes. */
+export type NodeVolumes = ReadonlyMap<string, VolumeShares>
+
 export interface ApiVolume extends ValueOf<typeof VOLUME_FIELDS> {}
 
 export const TOPOLOGY = object({ Segments: mapOf('topology') })

@@ -182,7 +182,7 @@ export type DownReason =
  */
 export type ComparableCluster = Pick<Cluster, 'nodes' | 'services' | 'serviceById' | 'quorum' | 'rememberedTasks'> &
   NodeIndex & {
-    readonly snapshot: Pick<Snapshot, 'clusterId' | 'takenAt' | 'tasks'>
+    readonly snapshot: Pick<Snapshot, 'clusterId' | 'takenAt' | 'tasks' | 'nodeVolumes'>
   }
 
 /**
@@ -347,5 +347,7 @@ export type SwarmEvent = { readonly at: number } & (
       readonly isBack: boolean
       /** The task opens the data that another slot has written on this node. */
       readonly isOfOtherSlot?: boolean
+      /** The volume is `external` in its stack, and no engine shows that it is local. */
+      readonly mayBeShared?: boolean
     }
 )

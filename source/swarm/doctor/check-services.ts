@@ -6,7 +6,15 @@ import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts'
 import { isServiceAccepted } from '../cluster/data/accepted-risk.ts'
 import type { MissingData } from '../cluster/data/local-data.ts'
-import { explainMissingData, findMissingData, isOnlyCache, isPath } from '../cluster/data/local-data.ts'
+import {
+  explainMissingData,
+  explainUncheckedMove,
+  findMissingData,
+  findUncheckedVolumes,
+  isOnlyCache,
+  isPath,
+} from '../cluster/data/local-data.ts'
+import { hasNamedVolume, withNodeVolumes } from '../cluster/data/node-volumes.ts'
 import { findSharedData } from '../cluster/data/shared-data.ts'
 import { findSharedNames } from '../cluster/data/shared-names.ts'
 import { findNotableServices } from '../cluster/notable.ts'
@@ -134,6 +142,25 @@ export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
     )
   })
 
+/** The findings of left data that the volumes of an engine may refute. Earlier answers don't count: they may be outdated. */
+export const listLeftVolumes = (cluster: Cluster): readonly CheckResult[] =>
+  checkLocalData(withNodeVolumes(cluster, undefined)).filter(
+    found => found.kind === 'data-left' && hasNamedVolume(found.missing[0].entry.service),
+  )
+
+/** Finds the slots that have moved with a shared volume, which their new node may lack. */
+export const checkMovedVolumes = (cluster: Cluster): readonly CheckResult[] =>
+  findNotableServices(cluster.services)
+    .filter(entry => cluster.snapshot.nodeVolumes !== undefined && hasNamedVolume(entry.service))
+    .flatMap(({ slots }) => slots.flatMap(slot => findUncheckedVolumes(slot, cluster) ?? []))
+    .map(moved => ({
+      id: `unchecked-volume ${moved.entry.service.id} ${moved.slot.key}`,
+      kind: 'unchecked-volume',
+      severity: 'advice',
+      subjects: [slotSubject(moved.entry, moved.slot, { detail: `on ${moved.currentNodeName}` })],
+      moved,
+    }))
+
 /** A path may be on shared storage, several replicas may copy their data, and a cache fills again. Those cases stay tips. */
 function isFreshLoss(missing: MissingData, { snapshot }: Cluster): boolean {
   const { entry, mounts, movedAt, evidence } = missing
@@ -180,6 +207,10 @@ export const SERVICE_EXPLANATIONS = {
           text: `${formatCount(subjects.length, 'slot')} of ${service} run without data that stayed on other nodes`,
           why: `${DATA_STAYS}. Data that they write now stays on their new nodes`,
         },
+  'unchecked-volume': ({ moved }) => ({
+    text: explainUncheckedMove(moved),
+    why: 'A volume that was created by hand must exist on each node. Where it is missing, Docker creates an empty local one',
+  }),
 } satisfies Partial<Explanations>
 
 /** `For bus, each new task starts empty`, once for each harm. */

@@ -11,7 +11,14 @@ import { checkNodeSetup, checkNodes } from './check-nodes.ts'
 import { checkEngineRestarts, checkOutages } from './check-outages.ts'
 import { checkRedundancy } from './check-redundancy.ts'
 import { checkRoles } from './check-roles.ts'
-import { checkImages, checkLabels, checkLocalData, checkSharedData, checkSharedNames } from './check-services.ts'
+import {
+  checkImages,
+  checkLabels,
+  checkLocalData,
+  checkMovedVolumes,
+  checkSharedData,
+  checkSharedNames,
+} from './check-services.ts'
 import { checkSlots } from './check-slots.ts'
 import { checkUpdateStates } from './check-updates.ts'
 import {
@@ -79,6 +86,7 @@ export const CHECKS: readonly CheckDefinition[] = [
   { check: checkExtraTasks, reads: 'cluster', isInReports: true },
   { check: checkUpdateStates, reads: 'cluster', isInReports: true },
   { check: checkLocalData, reads: 'cluster', isInReports: true },
+  { check: checkMovedVolumes, reads: 'cluster', isInReports: false },
   { check: checkRootRotation, reads: 'cluster', isInReports: false },
   { check: checkHistoryLimit, reads: 'cluster', isInReports: false },
   { check: checkRedundancy, reads: 'objects', isInReports: false },
@@ -168,6 +176,7 @@ const RANKS = [
   ],
   ['node-down', 'network-fault'],
   ['node-flapping', 'engine-restarted', 'agent-stuck', 'agent-was-stuck', 'data-left', 'low-disk', 'rotation-waits'],
+  ['unchecked-volume'],
   ['shared-data'],
   ['unsafe-database'],
   ['shared-name'],

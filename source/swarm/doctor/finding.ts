@@ -161,6 +161,8 @@ type FindingData =
   | ({ readonly kind: 'update-stalled' } & StalledUpdate)
   /** Slots of one service that do not run on the node with their data. `missing`: in the order of the subjects. */
   | { readonly kind: 'data-left'; readonly service: string; readonly missing: readonly [MissingData, ...MissingData[]] }
+  /** A slot has moved with a shared volume that was created by hand, and its new node may lack that volume. */
+  | { readonly kind: 'unchecked-volume'; readonly moved: MissingData }
   /**
    * `isReplaced`: the replicated services that had tasks there run all their tasks elsewhere. `modes`: the modes of all
    * services that had tasks there, without jobs. `hasJobs`: jobs have unfinished tasks there.

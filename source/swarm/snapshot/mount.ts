@@ -18,6 +18,10 @@ export type Mount = {
   readonly subpath?: string
   /** The options of the volume name a share of the network, such as NFS. */
   readonly isNetworkShare?: true
+  /** The volume is `external` in its stack, so it may be a share that was created by hand. */
+  readonly mayBeShared?: boolean
+  /** A template gives the source another name on each node. */
+  readonly isPerNode?: true
   readonly dataAfterMove: DataAfterMove
 }
 
@@ -39,6 +43,7 @@ export type DataAfterMove = 'volume' | 'path' | 'task-volume' | 'files' | 'share
 export const readMounts = (
   raw: NonNullable<ApiTaskSpec['ContainerSpec']>['Mounts'],
   sharedPaths: readonly string[] = [],
+  isInStack = false,
 ): readonly Mount[] =>
   asList(raw).map(element => {
     const mount = asObject(element)
@@ -53,14 +58,20 @@ export const readMounts = (
       driver: asText(driver.Name),
       ...(subpath !== '' && { subpath }),
       ...(isNetworkShare(asLabels(driver.Options)) && { isNetworkShare: true }),
+      ...(isInStack && isExternal(mount) && { mayBeShared: true }),
+      ...(asText(mount.Source).includes('.Node.') && { isPerNode: true }),
       dataAfterMove: readMountData(mount, sharedPaths),
     }
   })
 
 /**
- * Leaves out: a volume that was created by hand on each node. The service has only its name, so it counts as a plain
- * local volume although it may be a share of the network.
+ * A deploy gives each named volume of a stack options, and labels unless it is `external`.
+ * Source: docker/cli cli/compose/convert/volume.go (handleVolumeToMount)
  */
+const isExternal = (mount: Partial<ApiMount>): boolean =>
+  readMountData(mount) === 'volume' && mount.VolumeOptions != null && mount.VolumeOptions.Labels == null
+
+/** A volume that was created by hand counts as `volume`, because the service has only its name. `judgeVolume` corrects that. */
 export function readMountData(mount: Partial<ApiMount>, sharedPaths: readonly string[] = []): DataAfterMove {
   const source = asText(mount.Source)
   const isReadOnly = mount.ReadOnly === true
@@ -100,7 +111,7 @@ const SETTINGS_FILE =
   /(?:[^/]\.(?:conf|config|cfg|cnf|ini|toml|ya?ml|xml|hcl|properties|pem|crt|cer|cert|key|pub|p12|pfx|jks)|\.env)$/i
 
 /** The local driver passes its options to mount(2). Source: moby/moby volume/local/local_unix.go (getMountOptions) */
-const isNetworkShare = ({ type = '', o = '', device = '' }: Readonly<Record<string, string>>): boolean =>
+export const isNetworkShare = ({ type = '', o = '', device = '' }: Readonly<Record<string, string>>): boolean =>
   NETWORK_FILE_SYSTEM.test(type) || /(?:^|,)addr=/.test(o) || /^(?:\/\/|\\\\|[^/]*:)/.test(device)
 
 const NETWORK_FILE_SYSTEM =

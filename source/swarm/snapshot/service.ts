@@ -98,7 +98,7 @@ export function readService(raw: ApiService, sharedPaths: readonly string[] = []
     status: readStatus(service.ServiceStatus),
     ports: readPorts(asObject(service.Endpoint).Ports),
     networks: readNetworks(spec),
-    mounts: readMounts(container.Mounts, sharedPaths),
+    mounts: readMounts(container.Mounts, sharedPaths, readStackLabel(asLabels(spec.Labels)) !== ''),
     secrets: readSecretReferences(container.Secrets),
     configs: readConfigReferences(container.Configs),
     settings: readServiceSettings(spec),

@@ -56,6 +56,8 @@ export type Snapshot = {
   readonly reportedTasks: readonly Task[]
   /** `null` if they are not known. */
   readonly clusterVolumes: readonly ClusterVolume[] | null
+  /** Left out if no engine has listed its volumes. */
+  readonly nodeVolumes?: ApiReading['nodeVolumes']
 }
 
 /**
@@ -116,6 +118,7 @@ export function* readSnapshotInSteps(
     tasks,
     reportedTasks: tasks,
     clusterVolumes: readClusterVolumes(reading.clusterVolumes, tasks),
+    ...(reading.nodeVolumes && { nodeVolumes: reading.nodeVolumes }),
   }
 }
 

@@ -17,7 +17,7 @@ const mebibytes = (text: string) => Number.parseInt(text, 10) * 2 ** 20
 
 /** The commands that a remedy may print, apart from those of swarmtop's own operations. */
 export const ADVISED_COMMANDS: readonly AdvisedCommand[] = [
-  { pattern: /^docker (?:service (?:ps|logs)|node ps|inspect) /, reason: 'only shows something' },
+  { pattern: /^docker (?:service (?:ps|logs)|node ps|(?:volume )?inspect) /, reason: 'only shows something' },
   { pattern: /^(?:docker volume inspect .* \| xargs )?sudo du /, reason: 'only shows something' },
   { pattern: /^(?:journalctl|docker network (?:ls|inspect))\b/, reason: 'only shows something' },
   { pattern: /^docker system df$/, reason: 'only shows something' },

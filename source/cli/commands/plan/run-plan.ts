@@ -7,7 +7,7 @@ import type { Engines } from '../../../connections/engines.ts'
 import type { Options } from '../../../dashboard/options.ts'
 import { isMeasuring } from '../../../dashboard/state/node-reports.ts'
 import { type CommandPlan, judgePlan, type PlanResult, toPlanJson } from '../../../operations/commands/command-plan.ts'
-import { addInventoryProblems } from '../../../operations/commands/inventory-problems.ts'
+import { addInventoryProblems, reportsNamedVolume } from '../../../operations/commands/inventory-problems.ts'
 import { explainIncompletePlan } from '../../../operations/commands/list-trouble.ts'
 import { type PlannedCommand, planCommand, type RemoteCopy } from '../../../planning/sandbox/plan-command.ts'
 import { openCopyInWorker, startWorker } from '../../../planning/worker-calls.ts'
@@ -57,7 +57,7 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
     interrupted.signal.throwIfAborted()
     if (!planned.ok) return failCommand(planned.text, EXIT_CODES[planned.reason], options.isAscii)
     const plan = await Promise.race([
-      addInventory(planned.plan, found, connection.engines, options),
+      addInventory(planned, found, connection.engines, options),
       once(interrupted.signal, 'abort').then(() => Promise.reject(interrupted.signal.reason)),
     ])
     // The text has the failure too, and its verdict has to be the last line of a terminal.
@@ -76,7 +76,7 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
 
 /** Logs in to the other nodes only if the configuration has `measure`. */
 async function addInventory(
-  plan: CommandPlan,
+  { plan, planAgain }: PlannedCommand & { readonly ok: true },
   found: FirstReading,
   engines: Engines,
   options: Options,
@@ -84,9 +84,11 @@ async function addInventory(
   const showProgress = createProgressLine(process.stderr)
   const reader = openNodeReader(found, { engines, options, mayLogIn: isMeasuring(found.state), showProgress })
   const inventory = await reader.readInventory(plan.moves ?? [])
+  const { cluster } = found.shown
+  const nodeVolumes = reportsNamedVolume(plan, cluster) ? await reader.readVolumes() : undefined
   const problem = reader.close()
   if (problem !== null) printMessage(problem, options.isAscii)
-  return addInventoryProblems(plan, found.shown.cluster, inventory)
+  return addInventoryProblems(nodeVolumes === undefined ? plan : await planAgain(nodeVolumes), cluster, inventory)
 }
 
 /** In a large swarm, the failures take much longer than the plan itself. */

@@ -13,6 +13,7 @@ import type { Reading } from '../../../dashboard/state/observations.ts'
 import type { State } from '../../../dashboard/state/state.ts'
 import { judgeCluster } from '../../../operations/remedies/judge-cluster.ts'
 import { failCommand, printMessage } from '../../../process/messages.ts'
+import { listLeftVolumes } from '../../../swarm/doctor/check-services.ts'
 import {
   createNoLeaderProblem,
   createNoLeaderReport,
@@ -36,7 +37,7 @@ export async function runStatus(
   { asJson, waitMs }: ParsedCommand & { kind: 'status' },
   { options, source }: SourceContext,
 ): Promise<number> {
-  const connection = connect({ options, source })
+  const connection = connect({ options, source, needsVolumes: cluster => listLeftVolumes(cluster).length > 0 })
   const state = await readStatus(connection, waitMs)
   await connection.close()
   return printVerdict(state, findReadingSource(state), { asJson, ...readTextOptions(options) })

@@ -9,6 +9,8 @@ import type { RecordOptions } from '../../../dashboard/options.ts'
 import { exitOnSignals } from '../../../process/exit-process.ts'
 import { watchMemory } from '../../../process/limit-memory.ts'
 import { formatMessage } from '../../../process/messages.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { listLeftVolumes } from '../../../swarm/doctor/check-services.ts'
 import type { ParsedCommand } from '../../parser/parsed-command.ts'
 import type { SourceContext } from '../../reading/open-source.ts'
 import { type Alert, addAge, describeChange } from './alert.ts'
@@ -43,7 +45,9 @@ export function runWatch(
   warnOfTime('--heartbeat', heartbeat, 'It runs that command once a minute')
   print(`${new Date().toISOString()} watching ${source.name}`)
   const recorder = options.record && startRecording(options.record)
-  const { program } = connect({ options, source, recorder, hasHistory: false })
+  // A recording has the events of all moves, as the dashboard shows them.
+  const needsVolumes = recorder === null ? mayAlertOfVolume : undefined
+  const { program } = connect({ options, source, recorder, hasHistory: false, needsVolumes })
   if (recorder !== null) {
     removeSignalHandlers()
     exitOnSignals(() => {
@@ -72,6 +76,9 @@ export function runWatch(
   )
   program.subscribe(() => pace(SYSTEM_CLOCK.monotonicNow()))
 }
+
+const mayAlertOfVolume = (cluster: Cluster): boolean =>
+  listLeftVolumes(cluster).some(({ severity }) => severity !== 'advice')
 
 /** Warns if the command of a flag is a time. That is no reason to stop, because the other commands may work. */
 function warnOfTime(flag: string, command: string | null, hint: string): void {

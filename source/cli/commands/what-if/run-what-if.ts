@@ -18,6 +18,7 @@ import { createProgressLine, type ShowProgress } from '../../../process/progress
 import type { ApiReading } from '../../../swarm/api/info.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { Inventory } from '../../../swarm/cluster/data/inventory.ts'
+import { hasMovableVolume } from '../../../swarm/cluster/data/node-volumes.ts'
 import type { OutputFormat, ParsedCommand } from '../../parser/parsed-command.ts'
 import { readTextOptions } from '../../printer.ts'
 import { openNodeReader } from '../../reading/node-reader.ts'
@@ -79,10 +80,13 @@ async function prepareRequest(
     const reader = openNodeReader(found, { engines: connection.engines, options, mayLogIn, showProgress })
     const { cluster } = found.shown
     const memoryByTask = await reader.measureMemory()
-    const inventory = await reader.readInventory(listMovesOfOutages(outages, cluster))
+    const moves = listMovesOfOutages(outages, cluster)
+    const inventory = await reader.readInventory(moves)
+    const moved = moves.flatMap(({ serviceId }) => cluster.serviceById.get(serviceId) ?? [])
+    const nodeVolumes = moved.some(entry => hasMovableVolume(entry, cluster)) ? await reader.readVolumes() : undefined
     const problem = reader.close()
     if (problem !== null) warn(problem)
-    return { reading: found.reading, request: { outages, memoryByTask }, cluster, inventory }
+    return { reading: { ...found.reading, nodeVolumes }, request: { outages, memoryByTask }, cluster, inventory }
   } finally {
     await connection.close()
   }

@@ -3,8 +3,10 @@ import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ApiReading } from '../../../swarm/api/info.ts'
 import type { ResourceRef } from '../../../swarm/api/references.ts'
+import type { NodeVolumes } from '../../../swarm/api/volume.ts'
 import { buildCluster } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { readRecordedVolumes, withNodeVolumes } from '../../../swarm/cluster/data/node-volumes.ts'
 import { readSnapshot } from '../../../swarm/snapshot/snapshot.ts'
 import { notify, withNavigation } from '../../state/change-state.ts'
 import { toDisplayTime } from '../../state/display-clock.ts'
@@ -271,10 +273,11 @@ export function withPast(state: State, change: Partial<PastState>): State {
 }
 
 /** The last reading before or at the moment; `null` before the first. */
-function restoreReading(state: State, { reading, taskHistory }: PastMoment): Reading | null {
+function restoreReading(state: State, { reading, taskHistory, resources }: PastMoment): Reading | null {
   if (reading === null) return null
   const { api, receivedAt, roundTripMs, host, pace } = reading
-  const cluster = buildMomentCluster(api, taskHistory, state)
+  const liveVolumes = state.past?.live?.reading?.cluster.snapshot.nodeVolumes
+  const cluster = addVolumes(buildMomentCluster(api, taskHistory, state), liveVolumes, resources.volumes?.value)
   const { takenAt } = cluster.snapshot
   return {
     cluster,
@@ -285,6 +288,12 @@ function restoreReading(state: State, { reading, taskHistory }: PastMoment): Rea
     pace,
   }
 }
+
+/** A live dashboard has the answers of all engines that it has asked. A recording has that of its connected engine. */
+const addVolumes = memoizeLast(
+  (cluster: Cluster, live: NodeVolumes | undefined, recorded: unknown): Cluster =>
+    withNodeVolumes(cluster, live ?? readRecordedVolumes(cluster.snapshot.self.nodeId, recorded)),
+)
 
 function buildMomentCluster(api: ApiReading, history: TaskHistory, state: State): Cluster {
   const { zoneLabel, sharedPaths = [] } = state.ui.preferences

@@ -1,7 +1,7 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { findMissingData } from '../../../swarm/cluster/data/local-data.ts'
+import { findMissingData, findUncheckedVolumes } from '../../../swarm/cluster/data/local-data.ts'
 import { findAbsentNodeState } from '../../../swarm/cluster/engines/absent-node.ts'
 import {
   canTakeTasks,
@@ -259,7 +259,7 @@ const findSlotToExplain = (service: ClusterService, state: State): Slot | null =
 /** A problem in a slot that counts as running or does not have to run. */
 const findHiddenProblem = (serviceId: string, slots: readonly Slot[], state: State): Slot | null =>
   slots.find(slot => findReplacementBlocker(slot) !== null) ??
-  slots.find(slot => isAbsent(slot, state) || isWithoutData(slot, state)) ??
+  slots.find(slot => isAbsent(slot, state) || mayLackData(slot, state)) ??
   slots.find(({ key }) => listReportedSlots(diagnosisOf(state)).has(`${serviceId} ${key}`)) ??
   null
 
@@ -275,8 +275,8 @@ const listReportedSlots = memoize(
     ),
 )
 
-const isWithoutData = (slot: Slot, { swarm: { reading } }: State): boolean =>
-  reading !== null && findMissingData(slot, reading.cluster) !== null
+const mayLackData = (slot: Slot, { swarm: { reading } }: State): boolean =>
+  reading !== null && (findMissingData(slot, reading.cluster) ?? findUncheckedVolumes(slot, reading.cluster)) !== null
 
 /** Whether the only task is on a node that does not report. This happens in global services. */
 function isAbsent({ liveTask, tasks }: Slot, { swarm: { reading } }: State): boolean {

@@ -2,6 +2,7 @@ import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { listServiceContainers, listTaskContainers } from '../../../swarm/cluster/data/inventory.ts'
+import { withNodeVolumes } from '../../../swarm/cluster/data/node-volumes.ts'
 import { listEndedTaskIds } from '../../../swarm/cluster/engines/leftover-containers.ts'
 import {
   hasNodeRefusedLogin,
@@ -144,7 +145,7 @@ export function onNodeAnswered(state: State, requestId: number, nodeId: string, 
 }
 
 function storeAnswer(state: State, answer: NodeAnswer): State {
-  const { nodeReports, inventory, containerEnds } = state.swarm
+  const { nodeReports, inventory, containerEnds, reading } = state.swarm
   if (answer.containerEnds !== undefined)
     return withSwarm(state, {
       containerEnds: new Map([...containerEnds, ...answer.containerEnds].slice(-MAX_KEPT_ENDS)),
@@ -152,7 +153,9 @@ function storeAnswer(state: State, answer: NodeAnswer): State {
   if (answer.inventory === undefined)
     return withSwarm(state, { nodeReports: addNodeReport(nodeReports, state.now, answer) })
   const nodes = new Map(inventory.nodes).set(answer.nodeId, { ...answer.inventory, at: state.now })
-  return withSwarm(state, { inventory: { ...inventory, nodes } })
+  // A confirmation or a maintenance may go on before the next reading.
+  const updated = reading && { ...reading, cluster: withNodeVolumes(reading.cluster, answer.nodeVolumes) }
+  return withSwarm(state, { inventory: { ...inventory, nodes }, ...(answer.nodeVolumes && { reading: updated }) })
 }
 
 /**

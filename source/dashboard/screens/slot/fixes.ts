@@ -1,7 +1,7 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
-import { listDataRecoverySteps } from '../../../operations/remedies/remedies-for-data.ts'
+import { listDataRecoverySteps, remedyForUncheckedVolumes } from '../../../operations/remedies/remedies-for-data.ts'
 import {
   keepRunningRemedy,
   listFixes,
@@ -12,7 +12,7 @@ import {
 import { remediesForPendingSlot } from '../../../operations/remedies/remedies-for-pending.ts'
 import { remediesForStoppedUpdate } from '../../../operations/remedies/remedies-for-update.ts'
 import type { Proposal, Remedy } from '../../../operations/remedies/remedy.ts'
-import { findMissingData } from '../../../swarm/cluster/data/local-data.ts'
+import { findMissingData, findUncheckedVolumes } from '../../../swarm/cluster/data/local-data.ts'
 import { KEEPS_RUNNING_LABEL } from '../../../swarm/cluster/service-kind.ts'
 import { checkExtraTasks } from '../../../swarm/doctor/check-extra-tasks.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
@@ -30,9 +30,11 @@ export const listSlotFixes = memoize((context: SlotContext): readonly Remedy[] =
   // A way back with a constraint returns the slot to its data too. The constraint alone would overwrite that way back.
   const isReturning = advice.some(({ effect, changes }) => effect === 'tie' && changes.length > 0)
   const dataSteps = missing === null || isReturning ? [] : listDataRecoverySteps(missing, cluster)
+  const unchecked = findUncheckedVolumes(slot, cluster)
+  const checks = unchecked === null ? [] : [remedyForUncheckedVolumes(unchecked)]
   return [
     ...findExtraTasks(context).flatMap(finding => findRemedies(finding, finding.subjects[0], cluster)),
-    ...guardRemedies(dataSteps, cluster, { service, isTip: true }),
+    ...guardRemedies([...dataSteps, ...checks], cluster, { service, isTip: true }),
     ...advice,
   ]
 })

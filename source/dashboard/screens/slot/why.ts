@@ -1,7 +1,12 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter } from '../../../basics/text.ts'
-import { explainMissingData, findMissingData } from '../../../swarm/cluster/data/local-data.ts'
+import {
+  explainMissingData,
+  explainUncheckedMove,
+  findMissingData,
+  findUncheckedVolumes,
+} from '../../../swarm/cluster/data/local-data.ts'
 import { explainDockerCounts, formatAge, formatImageBeside } from '../../../swarm/cluster/docker-format.ts'
 import { formatFailureCount, formatFailureTiming } from '../../../swarm/cluster/slots/failures.ts'
 import { formatFailureReason, shortenTaskError } from '../../../swarm/cluster/slots/task-end.ts'
@@ -64,6 +69,7 @@ function causeFacts(context: SlotContext): readonly Fact[] {
   const { cause, guess, error } = explainSlot(context)
   const peer = findSuspectPeer(service, cluster)
   const missing = findMissingData(slot, cluster)
+  const unchecked = findUncheckedVolumes(slot, cluster)
   const lines: readonly (FactLine | false)[] = [
     cause + guess !== '' && { name: 'cause', parts: [span(cause, STRONG), span(cause && guess && '. '), span(guess)] },
     peer !== null && {
@@ -75,6 +81,7 @@ function causeFacts(context: SlotContext): readonly Fact[] {
       name: 'data',
       parts: [span(explainMissingData(missing, now), missing.evidence === 'visited' ? PLAIN : WARNING)],
     },
+    unchecked !== null && { name: 'volume', parts: [span(explainUncheckedMove(unchecked))] },
   ]
   return [
     ...(error === '' ? [] : [{ ...fact('error', span(error, STRONG)), maxRows: MAX_ERROR_ROWS }]),

@@ -8,7 +8,8 @@ import type { ClusterService, ComparableCluster, SwarmEvent } from '../cluster.t
 import { findEligibleNodes } from '../placement/placement.ts'
 import { lifetimeOf } from '../slots/stability.ts'
 import { isSameVersion } from '../updates/task-version.ts'
-import { findPersistentMounts, hasRun, isPath, isSameMachine } from './local-data.ts'
+import { findPersistentMounts, hasRun, isPath, isSameMachine, mayNodesShare } from './local-data.ts'
+import { sortVolumes } from './node-volumes.ts'
 import { isFalseStart, predatesMounts, wasStopped } from './slot-home.ts'
 import { listOpenedVolumes } from './task-volumes.ts'
 
@@ -40,12 +41,16 @@ export function findDataLeftEvents(
   })
   const [[last], [previous]] = [earlier, worked]
   if (last === undefined) return []
+  const move = { from: previous === undefined ? [] : [previous.nodeId], to: [nodeId] }
+  const { left } = sortVolumes(listOpenedVolumes(service, task, after), move, after)
+  if (left.length === 0) return []
   const event = {
     at: stateAt,
     kind: 'data-left',
     task: entry.desired === 1 ? service.name : formatTaskName(task, after),
     to: formatNodeName(nodeId, after),
-    what: mounts.every(isPath) ? 'data' : 'volume',
+    what: left.every(isPath) ? 'data' : 'volume',
+    ...(!left.every(isPath) && left.every(mayNodesShare) && { mayBeShared: true }),
   } as const
   // A crash loop would repeat its event with each restart.
   const isRestart = hasRun(last) && isSameVersion(last, task, service)
@@ -63,7 +68,7 @@ export function findDataLeftEvents(
   const wasNodeUsed = histories.some(({ tasksOnNode }) =>
     tasksOnNode.get(nodeId)?.some(other => other.slot !== slot && other.createdAt < createdAt),
   )
-  const hasSlotVolume = listOpenedVolumes(service, task, after).some(({ isPerSlot }) => isPerSlot)
+  const hasSlotVolume = left.some(({ isPerSlot }) => isPerSlot)
   const from = formatNodeName(previous.nodeId, after)
   return [{ ...event, from, isBack, ...(wasNodeUsed && !isBack && !hasSlotVolume && { isOfOtherSlot: true }) }]
 }

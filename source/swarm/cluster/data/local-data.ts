@@ -5,6 +5,7 @@
 
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { memoize } from '../../../basics/memoize.ts'
+import { formatList } from '../../../basics/name-lists.ts'
 import { DAY_MS, HOUR_MS } from '../../../basics/time-units.ts'
 import { isEvictedByNode } from '../../life/outcome.ts'
 import { guessStore } from '../../rules/data-folders.ts'
@@ -14,6 +15,7 @@ import type { Service } from '../../snapshot/service.ts'
 import { formatNodeName, type Task } from '../../snapshot/task.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../cluster.ts'
 import { findAllowedNodes } from '../placement/placement.ts'
+import { sortVolumes } from './node-volumes.ts'
 import { listSlotHistory } from './remembered-tasks.ts'
 import { findHome, findHomeToKeep, isGap, listStays, type Stay, sumWorkMs, wasStopped } from './slot-home.ts'
 import { isPersistent, listOpenedVolumes } from './task-volumes.ts'
@@ -44,11 +46,26 @@ export type MissingData = {
   readonly mayHaveMovedEarlier: boolean
 }
 
+/** Finds the data that a running slot has on another node. Volumes that an engine shows as shared are left out. */
+export const findMissingData = (slot: Slot, cluster: Cluster): MissingData | null =>
+  selectMounts(findMovedData(slot, cluster), 'left', cluster)
+
+/** Finds the shared volumes that a slot has moved with, and that its new node may lack. */
+export const findUncheckedVolumes = (slot: Slot, cluster: Cluster): MissingData | null =>
+  selectMounts(findMovedData(slot, cluster), 'unchecked', cluster)
+
+function selectMounts(moved: MissingData | null, group: 'left' | 'unchecked', cluster: Cluster): MissingData | null {
+  if (moved === null) return null
+  const move = { from: [moved.dataNode.node.id], to: [moved.slot.liveTask?.nodeId ?? ''] }
+  const mounts = sortVolumes(moved.mounts, move, cluster)[group]
+  return mounts.length === 0 ? null : { ...moved, mounts }
+}
+
 /**
- * Finds the data that a running slot has on another node, for a day after its move. Nodes that the constraints of the
+ * Finds the mounts that a running slot has opened on another node, for a day after its move. Nodes that the constraints of the
  * service exclude don't count, because the service was then moved on purpose.
  */
-export function findMissingData(slot: Slot, cluster: Cluster): MissingData | null {
+function findMovedData(slot: Slot, cluster: Cluster): MissingData | null {
   const { liveTask, isRunning } = slot
   const entry = liveTask === null || !isRunning ? undefined : cluster.serviceById.get(liveTask.serviceId)
   if (liveTask === null || entry?.service.mode.kind !== 'replicated' || !mayHaveLeftData(slot, entry, cluster))
@@ -212,9 +229,20 @@ const CACHE = /cache/i
 
 /** `, unless the nodes share this path`, or `''` if one of the mounts is a volume of the node. */
 export function formatSharingCaveat(mounts: readonly Mount[]): string {
-  if (!mounts.every(isPath)) return ''
-  return `, unless the nodes share ${mounts.length === 1 ? 'this path' : 'these paths'}`
+  if (mounts.length === 0 || !mounts.every(mayNodesShare)) return ''
+  const noun = mounts.every(isPath) ? 'path' : 'volume'
+  return `, unless the nodes share ${mounts.length === 1 ? `this ${noun}` : `these ${noun}s`}`
 }
+
+export const mayNodesShare = (mount: Mount): boolean => isPath(mount) || mount.mayBeShared === true
+
+/** `shared volume pg_nfs`. Contains untrusted text from the cluster. */
+export const formatSharedVolumes = (mounts: readonly Mount[]): string =>
+  `shared ${mounts.length === 1 ? 'volume' : 'volumes'} ${formatList(mounts.map(formatMountName))}`
+
+/** Contains untrusted text from the cluster. */
+export const explainUncheckedMove = ({ entry, slot, mounts, currentNodeName }: MissingData): string =>
+  `${entry.desired === 1 ? entry.service.name : slot.name} runs on ${currentNodeName}: its ${formatSharedVolumes(mounts)} may be missing there`
 
 /** `volume dbdata`, `data in /srv/db`, `2 volumes`. Contains untrusted text from the cluster. */
 function formatDataInMounts(mounts: readonly Mount[]): string {

@@ -34,13 +34,17 @@ function listVolumesWithOtherOptions(service: Service, next: Service): readonly 
  */
 export function locateSource(source: string, versions: readonly Service[]): string {
   const options = versions.map(readVolumeOptions).find(byName => byName.has(source))
-  const { device = '', o = '' } = options?.get(source) ?? {}
-  if (device === '') return source.replace(FOLDER_OF_VOLUME, '$1')
+  return locateDevice(options?.get(source) ?? {}) ?? source.replace(FOLDER_OF_VOLUME, '$1')
+}
+
+/** The share or the path in the options of a local volume, without a login. `null` if they don't show one. */
+export function locateDevice({ device = '', o = '' }: Readonly<Record<string, string>>): string | null {
+  if (device === '') return null
   const server = findServer(o, device)
   const path = posix.join(findPath(device), FOLDER_IN_OPTIONS.exec(o)?.[1] ?? '')
   if (server !== '') return `${server}:${path}`
   // A scrubbed export has no addresses, so equal paths may be on different servers.
-  return o.includes('addr=') || device.startsWith(':') ? source : path
+  return o.includes('addr=') || device.startsWith(':') ? null : path
 }
 
 /** With btrfs, an overlay or CephFS, an option selects the files on a device. */
