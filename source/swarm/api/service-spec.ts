@@ -79,7 +79,7 @@ const mount = struct('mount.Mount', {
     nullable(
       struct('mount.VolumeOptions', {
         NoCopy: flag,
-        Labels: scrubbedAway(labels),
+        Labels: labels,
         Subpath: since('1.45', text),
         DriverConfig: unnamed(
           nullable(

@@ -14,6 +14,7 @@ import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
 import { stackOf } from '../../../source/swarm/snapshot/service.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
 import { apiReading, apiService } from '../../helpers/builders/api.ts'
+import { EXTERNAL, IN_STACK } from '../../helpers/builders/hand-made-volumes.ts'
 import { MOUNTS } from '../../helpers/builders/mounts.ts'
 import { full, readingIn, recordedSwarm, recordedWhole } from '../../helpers/builders/recorded.ts'
 import { seeded } from '../../helpers/properties.ts'
@@ -209,6 +210,16 @@ test('a scrubbed mount has its data in the same kind of place', () => {
       JSON.stringify(mount),
     )
   }
+})
+
+test("a scrubbed copy shows which of a stack's volumes are external", () => {
+  const mounts = [EXTERNAL, { ...EXTERNAL, Source: 'shop_wal', VolumeOptions: { Labels: IN_STACK } }]
+  const copy = scrubbed(recordedWhole(apiReading({ services: [apiService({ name: 'db', labels: IN_STACK, mounts })] })))
+  assert.deepEqual(
+    readSnapshot(readingIn(copy)).services[0].mounts.map(({ mayBeShared }) => mayBeShared),
+    [true, undefined],
+  )
+  assert.doesNotMatch(JSON.stringify(copy), /shop/)
 })
 
 test('a scheduler keeps its service if the label has the value 1', () => {
