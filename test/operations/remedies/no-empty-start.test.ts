@@ -59,7 +59,7 @@ function playStory({ fault, outageSeconds, intervalSeconds, isHomePaused, key, .
   db.pass(180, intervalSeconds)
   const { node, findings, alerts } = db
   const seen = [page, question, ...findings, ...alerts].join('\n')
-  if (question.includes('--constraint-add'))
+  if (key === 'enter' && /^fix: .*In the same update/m.test(page))
     assert.doesNotMatch(question, /same data|empty|without its data|No rollback/, `false warning\n${seen}`)
   if (node === null) return 'down'
   const problems = findings.filter(text => text.startsWith('degraded'))
