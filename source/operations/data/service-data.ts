@@ -2,7 +2,12 @@ import { memoize, memoizePair } from '../../basics/memoize.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { acceptsDataLoss } from '../../swarm/cluster/data/accepted-risk.ts'
 import { mayHoldData } from '../../swarm/cluster/data/data-history.ts'
-import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluster/data/local-data.ts'
+import {
+  findCertainDataNode,
+  findNodeLocalMounts,
+  hasRun,
+  listStaysOfSlot,
+} from '../../swarm/cluster/data/local-data.ts'
 import { listSlotHistory } from '../../swarm/cluster/data/remembered-tasks.ts'
 import { findHome, findHomeToKeep, isFalseStart } from '../../swarm/cluster/data/slot-home.ts'
 import {
@@ -219,7 +224,7 @@ function findDataPlace(
   if (slot === undefined) return { nodeIds: null }
   const stays = listStaysOfSlot(slot, entry, cluster)
   if (stays.length === 0) return null
-  const lastId = stays.at(-1)?.nodeId ?? ''
+  const lastId = stays.at(-1)?.nodeId ?? findCertainDataNode(entry, cluster)?.node.id ?? ''
   const isDown = !presentIds.includes(lastId) || !hasWorkingTask(slot, entry, cluster)
   const isAway = !isDown && findHome(stays)?.nodeId !== lastId
   const earlierIds = stays.flatMap(({ nodeId }) => (isAway && nodeId !== null && nodeId !== lastId ? nodeId : []))

@@ -5,11 +5,13 @@
 
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findCertainDataNode } from '../../swarm/cluster/data/local-data.ts'
+import { findCertainDataNode, listStaysOfSlot } from '../../swarm/cluster/data/local-data.ts'
+import { isGap } from '../../swarm/cluster/data/slot-home.ts'
 import { fitsWithout } from '../../swarm/cluster/placement/scheduler-view.ts'
 import { readPreviousVersion } from '../../swarm/cluster/updates/task-version.ts'
 import { asTexts } from '../../swarm/snapshot/read-field.ts'
 import { readServiceVersion } from '../../swarm/snapshot/service.ts'
+import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { formatNodeConstraint } from '../changes/docker-command.ts'
 import { setImage } from '../changes/image-resolution.ts'
 import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
@@ -32,14 +34,23 @@ export function tieWayBack(remedy: Remedy, entry: ClusterService, cluster: Clust
   const edit = { before: specOf(service), after: writePath(target, CONSTRAINTS.path, constraints) }
   if (!canRunAlone(edit.after, dataNode, entry) || findEditProblem(edit, service.id, cluster) !== null) return null
   const operation = createEdit(edit.after, entry)
+  const tie = `limit ${service.name} to ${dataNode.name}, which has its data, ${ALSO_AT_SOURCE}`
   return {
     effect: 'tie',
     keyAction: null,
-    instruction: `${remedy.instruction}. In the same update, limit ${service.name} to ${dataNode.name}, which has its data, ${ALSO_AT_SOURCE}`,
+    instruction: `${remedy.instruction}. In the same update, ${tie}${formatLeftWrites(dataNode, entry, cluster)}`,
     command: operation.hasCommand && remedy.command !== '' ? formatDockerCommand(operation, cluster) : '',
     changes: [operation],
     nodeIds: [dataNode.node.id],
   }
+}
+
+/** The end of the instruction; `''` unless the service has last worked on another node. */
+function formatLeftWrites({ node }: ClusterNode, entry: ClusterService, cluster: Cluster): string {
+  const stays = entry.slots.flatMap(slot => listStaysOfSlot(slot, entry, cluster))
+  const lastId =
+    stays.toSorted((one, other) => one.since - other.since).findLast(stay => !isGap(stay))?.nodeId ?? node.id
+  return lastId === node.id ? '' : `; it leaves what it has written on ${formatNodeName(lastId, cluster)}`
 }
 
 /** The spec to which the remedy returns. `null` for any other remedy. */

@@ -10,7 +10,7 @@ import { applyCommand } from '../../helpers/operations/apply-command.ts'
 import { readingOf, rehearseOn } from '../../helpers/planning-builders.ts'
 import { serviceSpec } from '../../helpers/simulated-swarm.ts'
 import { look, ROLLBACK, specOf, update, watch } from './watch-advice.ts'
-import { HOME, WatchedDatabase, withImage } from './watch-database.ts'
+import { HOME, OTHERS, WatchedDatabase, withImage } from './watch-database.ts'
 
 const TYPO = withImage('postgres:16-typo')
 const CRASH = withImage('postgres:16-crash')
@@ -59,6 +59,11 @@ describe('after Swarm has deleted the task that has worked', () => {
       judgeCluster(clusterOf(readingOf(db.swarm))).problems.filter(({ kind }) => kind === 'data-left'),
       [],
     )
+  })
+
+  test('watch keeps two tasks, however long the loop lasts', () => {
+    const { taskCount, remembered } = breakDatabase().pass(600, 10).watch.app.state.swarm.taskHistory
+    assert.deepEqual([taskCount, [...remembered.values()].map(slots => slots.get(1).length)], [0, [2]])
   })
 
   test('a return to that node raises no alarm', () => {
@@ -169,10 +174,46 @@ describe('the way back with a constraint', () => {
     for (const db of [paused, full, two]) assert.doesNotMatch(db.pass(20, 2).why(), /In the same update/)
   })
 
+  test('is left out if the constraints allow no other node', () => {
+    const exclude = template =>
+      Object.assign(template.Placement, { Constraints: OTHERS.map(name => `node.hostname!=${name}`) })
+    const reserve = template => Object.assign(template.Resources, { Reservations: { MemoryBytes: 9e9 } })
+    const page = breakDatabase(reserve, { change: exclude }).why()
+    assert.match(page, /Cancels the running update/)
+    assert.doesNotMatch(page, /In the same update/)
+  })
+
+  test('is left out if an edit would refuse it: another service has taken its port', () => {
+    const { EndpointSpec } = serviceSpec('any', { ports: [5432] })
+    const db = new WatchedDatabase({ change: (_, spec) => Object.assign(spec, { EndpointSpec }) })
+    db.update((template, spec) => TYPO(template) && Object.assign(spec, { EndpointSpec: {} })).pass(60, 2)
+    assert.match(db.why(), /In the same update/)
+    db.swarm.create(serviceSpec('other', { ports: [5432] }))
+    assert.doesNotMatch(db.pass(4, 2).why(), /In the same update/)
+  })
+
   test('is offered while a retry holds the room on that node', () => {
     const reserve = template => Object.assign(template.Resources, { Reservations: { MemoryBytes: 5e9 } })
     const db = breakDatabase(CRASH, { change: reserve, busyTasks: 0 })
     for (let second = 0; second < 60; second += 2) assert.match(db.pass(2).why(), /In the same update/)
+  })
+
+  test('has no warning if only some hours of the past are known, and a short history leaves gaps', () => {
+    const db = new WatchedDatabase({ ageMs: 5 * HOUR_MS, deploys: 2, historyLimit: 1 }).update(TYPO).pass(10)
+    for (let second = 0; second < 20; second += 1) {
+      const [tied, plain] = db.pass(1).listFixes()
+      assert.deepEqual([tied.name.includes('In the same update'), tied.warnings], [true, []])
+      assert.match(plain.warnings[0].text, /the data of db is on node2/)
+    }
+  })
+
+  test('names the data that it leaves, if the database has moved before the deploy', () => {
+    const db = rollBack(breakDatabase())
+    const { node } = db
+    assert.match(
+      db.update(TYPO).pass(60, 2).listFixes()[0].name,
+      new RegExp(`to node2, .*; it leaves what it has written on ${node}$`),
+    )
   })
 
   test('takes no retry on that node for a second task', () => {

@@ -23,7 +23,7 @@ const IMAGES = {
 }
 
 export const HOME = 'node2'
-const OTHERS = ['node3', 'node4']
+export const OTHERS = ['node3', 'node4']
 
 export class WatchedDatabase {
   /** `begin data-left: …`. */

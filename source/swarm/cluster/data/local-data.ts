@@ -110,8 +110,8 @@ export const listStaysOfSlot = (slot: Slot, entry: ClusterService, cluster: Clus
   listStays({ ...slot, tasks: listSlotHistory(slot, entry, cluster) }, entry, findPersistentMounts(entry), cluster)
 
 /**
- * The node with the data of a single replica: the home that it should keep, or else the only node where it has worked long.
- * `null` if the known tasks don't show one.
+ * The node with the data of a single replica: the home that it should keep, or else its last node, if it has worked long
+ * there and nowhere else. `null` if the known tasks don't show one.
  */
 export function findCertainDataNode(entry: ClusterService, cluster: Cluster): ClusterNode | null {
   const slot = entry.slots.find(({ liveTask }) => liveTask !== null) ?? entry.slots.find(({ number }) => number === 1)
@@ -119,10 +119,10 @@ export function findCertainDataNode(entry: ClusterService, cluster: Cluster): Cl
   const stays = listStaysOfSlot(slot, entry, cluster)
   const homeId = findHomeToKeep(stays)
   if (homeId !== null) return cluster.nodeById.get(homeId) ?? null
-  const [only, second] = new Set(
-    stays.flatMap(({ nodeId }) => (nodeId !== null && hasWorkedLong(stays, nodeId) ? nodeId : [])),
-  )
-  return second === undefined ? (cluster.nodeById.get(only ?? '') ?? null) : null
+  const lastId = stays.findLast(stay => !isGap(stay) || mayBeLong(stay))?.nodeId
+  const longIds = stays.flatMap(({ nodeId }) => (nodeId !== null && hasWorkedLong(stays, nodeId) ? nodeId : []))
+  const isOnlyNode = longIds.length > 0 && longIds.every(id => id === lastId)
+  return isOnlyNode ? (cluster.nodeById.get(lastId ?? '') ?? null) : null
 }
 
 /** The last move from another node to `nodeId`. `null` if there is none, or if the slot has not yet worked there since. */

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { buildCluster } from '../../../../source/swarm/cluster/build-cluster.ts'
 import { findMissingData } from '../../../../source/swarm/cluster/data/local-data.ts'
-import { rememberTasks } from '../../../../source/swarm/cluster/data/remembered-tasks.ts'
+import { listSlotHistory, rememberTasks } from '../../../../source/swarm/cluster/data/remembered-tasks.ts'
 import { readTask } from '../../../../source/swarm/snapshot/task.ts'
 import { apiManager, apiNode, apiService, apiTask, NOW } from '../../../helpers/builders/api.ts'
 import { clusterOf } from '../../../helpers/builders/cluster.ts'
@@ -70,6 +70,32 @@ for (const [what, runs, count, place] of [
 test('a time without readings between two failed tries stays a gap', () => {
   const past = listPast([1, 'w2', 'failed', 5_000], [1, 'w2', 'shutdown', 2 * DAY_MS], [1, 'w2', 'failed', 5_000])
   assert.equal(remember(past.toSpliced(2, 1)).place, 'visited w1')
+})
+
+test('the last task of a day or more outlasts the limit, also if it is not the oldest', () => {
+  const past = listPast([1, 'w2', 'shutdown', HOUR_MS], [1, 'w1', 'shutdown', 2 * DAY_MS], [40, 'w1', 'failed', 70_000])
+  const [kept] = [...remember(past).rememberedTasks.values()].map(slots => slots.get(1))
+  assert.deepEqual([kept[0].id, kept.length], ['past2', 20])
+})
+
+for (const [ageMs, place] of [
+  [30 * DAY_MS, 'w1'],
+  [30_000, null],
+])
+  test(`a task that was last seen running for ${ageMs / 1000} s ${place ? 'has' : 'has not'} worked`, () => {
+    const { snapshot, serviceById } = readSwarm()
+    const task = readTask(apiTask({ service: 'db', node: 'w1', slot: 1, createdAgoMs: LEFT_AGO_MS + ageMs }))
+    const rememberedTasks = rememberTasks(new Map(), [task, task], NOW - LEFT_AGO_MS, serviceById)
+    const cluster = buildCluster(snapshot, { rememberedTasks })
+    assert.equal(findMissingData(cluster.services[0].slots[0], cluster)?.dataNode.name ?? null, place)
+  })
+
+test('a task counts in the very reading that no longer lists it, after the live one', () => {
+  const past = listPast([2, 'w2', 'failed', 5_000])
+  const cluster = { ...readSwarm(), lastTasksByService: Map.groupBy(past, ({ serviceId }) => serviceId) }
+  const [entry] = cluster.services
+  const ids = listSlotHistory(entry.slots[0], entry, cluster).map(({ id }) => id)
+  assert.deepEqual(ids, [entry.slots[0].liveTask.id, 'past2', 'past1', 'past0'])
 })
 
 test('nothing is remembered of a service without local data, or of a removed one', () => {
