@@ -69,7 +69,10 @@ describe('a port with an address', () => {
 describe('two databases with one name on a network', () => {
   const database = (name, Aliases, stack = name.split('_')[0]) => ({
     ...withTaskSettings({ Networks: [{ Target: 'public', Aliases }] })(
-      withContainer({ Image: 'postgres:17' })(serviceSpec(name)),
+      withContainer({
+        Image: 'postgres:17',
+        Mounts: [{ Type: 'volume', Source: name, Target: '/var/lib/postgresql/data' }],
+      })(serviceSpec(name)),
     ),
     Labels: { 'com.docker.stack.namespace': stack },
   })
