@@ -6,6 +6,7 @@ import {
   type InspectedSegment,
   inspectSegment,
   listSegments,
+  lstatOrNull,
   MAX_SEGMENTS,
   segmentName,
 } from './segment-files.ts'
@@ -93,7 +94,7 @@ export class SegmentChain {
     }
     const handle = await (current.kind === 'missing'
       ? openNew(file, openFile)
-      : openInspected(file, current.identity, constants.O_RDWR, openFile))
+      : openInspected(file, current.identity, constants.O_RDWR | constants.O_APPEND, openFile))
     const bytes = current.kind === 'segment' ? (current.keptBytes ?? 0) : 0
     await cutFile(handle, bytes)
     const chain = new SegmentChain(settings, older, createSegmentWriter(handle, bytes, isCompressed))
@@ -114,6 +115,7 @@ export class SegmentChain {
 
   /** Starts a new segment. The next call of `write` must write a header and a full state. */
   async startSegment(): Promise<void> {
+    await this.#current?.check(this.#file)
     const before = this.#current
     this.#current = null
     if (before !== null) {
@@ -128,6 +130,7 @@ export class SegmentChain {
   async write(pieces: Iterable<string>, isOpening: boolean): Promise<void> {
     const current = this.#current
     if (current === null) throw new Error('No segment has begun')
+    await current.check(this.#file)
     const before = current.sizeBytes()
     for (const piece of pieces) await current.add(piece)
     await current.flush()
@@ -139,7 +142,9 @@ export class SegmentChain {
     const current = this.#current
     this.#current = null
     await current?.close()
-    if (current !== null && this.#isNew && current.sizeBytes() === 0) await rm(this.#file, { force: true })
+    const isUnused = this.#isNew && current?.sizeBytes() === 0
+    // Another file may have replaced it.
+    if (isUnused && (await lstatOrNull(this.#file))?.size === 0) await rm(this.#file, { force: true })
   }
 
   /** Closes the file without writing to it, because another process has taken over the recording. */
@@ -149,7 +154,10 @@ export class SegmentChain {
     await current?.abandon()
   }
 
+  /** Renames each segment to the next number. Rejects if another program has put a file after the oldest one. */
   async #shift(bytes: number): Promise<void> {
+    const next = segmentName(this.#file, this.#older.length + 1)
+    if ((await lstatOrNull(next)) !== null) throw new Error(`${next} would be overwritten`)
     for (let age = this.#older.length; age >= 0; age -= 1) {
       await rename(segmentName(this.#file, age), segmentName(this.#file, age + 1))
     }
@@ -199,7 +207,7 @@ async function cutFile(handle: FileHandle, bytes: number): Promise<void> {
 }
 
 async function openNew(name: string, openFile: OpenFile): Promise<FileHandle> {
-  const handle = await openFile(name, 'wx', 0o600)
+  const handle = await openFile(name, 'ax', 0o600)
   try {
     // The umask may have removed permissions of the owner.
     await handle.chmod(0o600)

@@ -1,3 +1,4 @@
+import type { Stats } from 'node:fs'
 import { lstat, open, readdir } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
 import { isJsonObject, parseJsonOrNull } from '../basics/objects.ts'
@@ -33,6 +34,13 @@ export const MAX_SEGMENTS = 100
 /** Identifies a file even after it was renamed. */
 export type FileIdentity = { readonly dev: number; readonly ino: number }
 
+/** Resolves with `null` if no file has this name. Rejects with the system's other errors. */
+export const lstatOrNull = (name: string): Promise<Stats | null> =>
+  lstat(name).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return null
+    throw error
+  })
+
 /** The result of inspecting a file that may be a segment. */
 export type InspectedSegment =
   | { readonly kind: 'missing' }
@@ -61,10 +69,7 @@ export async function inspectSegment(
   name: string,
   { isOlder, owner }: { readonly isOlder: boolean; readonly owner: number },
 ): Promise<InspectedSegment> {
-  const found = await lstat(name).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT') return null
-    throw error
-  })
+  const found = await lstatOrNull(name)
   if (found === null) return { kind: 'missing' }
   if (found.isSymbolicLink()) return refuse(`${name} is a symbolic link: use the path of its target`)
   if (!found.isFile()) return refuse(`${name} is not a regular file: record to another file`)

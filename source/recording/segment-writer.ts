@@ -1,6 +1,7 @@
 import type { FileHandle } from 'node:fs/promises'
 import { constants, createGzip, type Gzip } from 'node:zlib'
 import { sum } from '../basics/amounts.ts'
+import { lstatOrNull } from './segment-files.ts'
 
 /** Writes to one segment. Each call rejects with the system's error. */
 export type SegmentWriter = {
@@ -8,6 +9,8 @@ export type SegmentWriter = {
   readonly add: (text: string) => Promise<void>
   /** Writes the buffer to the file. A killed process loses nothing of it, but a power cut can lose the last seconds. */
   readonly flush: () => Promise<void>
+  /** Rejects if `name` is not this file, or if another program, such as logrotate, has changed its size. */
+  readonly check: (name: string) => Promise<void>
   readonly close: () => Promise<void>
   /** Closes the file without writing to it, because another process has taken it over. */
   readonly abandon: () => Promise<void>
@@ -15,7 +18,7 @@ export type SegmentWriter = {
   readonly sizeBytes: () => number
 }
 
-/** `bytes`: the size of the existing file. New data is written after it. */
+/** `handle`: opened for appending, so that a write to an emptied file leaves no hole. `bytes`: the size of the file. */
 export function createSegmentWriter(handle: FileHandle, bytes: number, isCompressed: boolean): SegmentWriter {
   const file = new FileAppender(handle, bytes)
   return isCompressed ? createCompressedWriter(file) : createPlainWriter(file)
@@ -37,6 +40,7 @@ function createPlainWriter(file: FileAppender): SegmentWriter {
       if (text !== '') await write()
       file.commit()
     },
+    check: name => file.check(name),
     close: () => file.close(),
     abandon: () => file.leave(),
     sizeBytes: () => file.bytes,
@@ -69,6 +73,7 @@ function createCompressedWriter(file: FileAppender): SegmentWriter {
       await write()
       file.commit()
     },
+    check: name => file.check(name),
     close: async () => {
       // Do not write an empty gzip member: an empty file is deleted.
       if (!hasAdded) return file.close()
@@ -112,10 +117,9 @@ class FileAppender {
 
   async write(bytes: Buffer): Promise<void> {
     try {
-      // Writing to a deleted file would not fail.
-      if ((await this.#handle.stat()).nlink === 0) throw new Error('the file was deleted')
+      await this.#checkSize()
       for (let done = 0; done < bytes.length;) {
-        const { bytesWritten } = await this.#handle.write(bytes, done, bytes.length - done, this.bytes)
+        const { bytesWritten } = await this.#handle.write(bytes, done, bytes.length - done)
         done += bytesWritten
         this.bytes += bytesWritten
       }
@@ -123,6 +127,20 @@ class FileAppender {
       this.hasFailed = true
       throw error
     }
+  }
+
+  async check(name: string): Promise<void> {
+    const found = await lstatOrNull(name)
+    const { dev, ino, nlink } = await this.#handle.stat()
+    if (found === null) throw new Error(nlink === 0 ? 'the file was deleted' : 'the file was renamed')
+    if (found.dev !== dev || found.ino !== ino) throw new Error('the file was replaced')
+    await this.#checkSize()
+  }
+
+  /** Rejects if the file does not end where the last write ended, because further lines could not be read. */
+  async #checkSize(): Promise<void> {
+    const { size } = await this.#handle.stat()
+    if (size !== this.bytes) throw new Error(size === 0 ? 'the file was emptied' : 'another program changed the file')
   }
 
   /** Marks the written data as complete. A later sync brings it to the disk, which could take too long to wait for. */
@@ -141,10 +159,16 @@ class FileAppender {
   }
 
   async close(): Promise<void> {
-    if (this.bytes !== this.#committedBytes) await this.#handle.truncate(this.#committedBytes).catch(() => {})
+    if (this.bytes !== this.#committedBytes) await this.#removeUncommitted().catch(() => {})
     clearTimeout(this.#syncTimer)
     await this.#sync()
     await this.#handle.close()
+  }
+
+  /** Checks the size first, because `truncate` would fill an emptied file with zeros. */
+  async #removeUncommitted(): Promise<void> {
+    await this.#checkSize()
+    await this.#handle.truncate(this.#committedBytes)
   }
 
   leave(): Promise<void> {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { existsSync, mkdirSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, truncateSync, writeFileSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { describe, type TestContext, test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
@@ -107,6 +107,68 @@ describe('20 failed tries print one line, and recording resumes:', () => {
     await waitFor('the message', () => printed.length > 1)
     assert.deepEqual([printed.slice(1), await countReadings(file)], [[AGAIN], 1])
   })
+})
+
+/** The ways in which logrotate makes FILE.1 of FILE, with the cause that `watch` prints. */
+const ROTATIONS = {
+  copytruncate: {
+    cause: 'the file was emptied',
+    rotate: (file: string) => {
+      copyFileSync(file, `${file}.1`)
+      truncateSync(file)
+    },
+  },
+  create: {
+    cause: 'the file was replaced',
+    rotate: (file: string) => {
+      renameSync(file, `${file}.1`)
+      writeFileSync(file, '')
+    },
+  },
+  nocreate: { cause: 'the file was renamed', rotate: (file: string) => renameSync(file, `${file}.1`) },
+}
+
+for (const name of ['night.jsonl', 'night.jsonl.gz']) {
+  for (const [option, { cause, rotate }] of Object.entries(ROTATIONS)) {
+    test(`${name}: logrotate's ${option} prints one line, recording resumes, and all parts can be read`, async context => {
+      const file = folderWith(context)(name)
+      const { recorder, printed, read, retry } = start(context, file)
+      await read()
+      await waitFor('the first reading', () => countReadings(file))
+      for (const round of [1, 2]) {
+        if (round === 2) renameSync(`${file}.1`, `${file}.2`)
+        rotate(file)
+        await read()
+        await read()
+        assert.equal(await countReadings(file), round)
+        await retry()
+        await waitFor('the message', () => printed.length === 2 * round)
+      }
+      await recorder.close()
+      const stopped = `Stopped recording to FILE: ${cause}${RETRY}`
+      assert.deepEqual([printed, await countReadings(file)], [[stopped, AGAIN, stopped, AGAIN], 3])
+      const next = start(context, file)
+      await next.read()
+      await next.recorder.close()
+      assert.deepEqual([next.printed, await countReadings(file)], [[], 4])
+    })
+  }
+}
+
+test('a file that replaces the recording is reported and not changed', async context => {
+  const path = folderWith(context, { diary: 'Dear diary,\n' })
+  const file = path('night.jsonl')
+  const { printed, read, retry } = start(context, file)
+  await read()
+  await waitFor('the first reading', () => countReadings(file))
+  renameSync(path('diary'), file)
+  await read()
+  await retry(3)
+  assert.deepEqual(printed, [
+    `Stopped recording to FILE: the file was replaced${RETRY}`,
+    `FILE is not a recording and was not changed: record to another file${RETRY}`,
+  ])
+  assert.equal(readFileSync(file, 'utf8'), 'Dear diary,\n')
 })
 
 test('another cause gets another line', async context => {
