@@ -1,4 +1,5 @@
 import { formatRoundedDuration } from '../basics/durations.ts'
+import { formatNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import { formatUpdateState } from '../swarm/cluster/docker-format.ts'
@@ -6,7 +7,7 @@ import { explainUpdateChange } from '../swarm/cluster/updates/update-progress.ts
 import { isPausedState, isRollbackState, type UpdateState } from '../swarm/rules/update-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
-import type { ReportFacts, SwarmChange, UpdateProgress } from './facts.ts'
+import type { ChangeTime, ReportFacts, SwarmChange, UpdateProgress } from './facts.ts'
 import type { ClusterDiff } from './incremental-cluster.ts'
 import { codeSpan, type TimeFormat } from './markdown.ts'
 
@@ -80,6 +81,9 @@ const REQUESTED_ROLLBACK = 'manually requested rollback'
 export function formatChanges(facts: ReportFacts, time: TimeFormat): readonly string[] {
   const services = [
     ...facts.changes.flatMap(change => createLine(change, formatServiceChange(change.event), time)),
+    ...facts.specChanges.flatMap(({ service, settings, ...when }) =>
+      createLine(when, `${codeSpan(service)} changed: ${formatNames(settings.map(codeSpan))}`, time),
+    ),
     ...facts.updates.map(update => formatUpdate(update, time)),
   ].toSorted(compareTimes)
   const nodes = facts.changes.flatMap(change => createLine(change, formatNodeChange(change, facts.changes), time))
@@ -111,7 +115,7 @@ function formatSection(title: string, lines: readonly Line[]): readonly string[]
 
 const MAX_LINES = 200
 
-function createLine({ at, earliestAt }: SwarmChange, text: string | null, time: TimeFormat): readonly Line[] {
+function createLine({ at, earliestAt }: ChangeTime, text: string | null, time: TimeFormat): readonly Line[] {
   if (text === null) return []
   const when =
     earliestAt === null ? time.format(at) : `between ${time.format(earliestAt)} and ${time.format(at)} (not recorded)`

@@ -1,5 +1,5 @@
 import { formatRoundedDuration } from '../basics/durations.ts'
-import { formatList } from '../basics/name-lists.ts'
+import { formatList, formatNames } from '../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../basics/text.ts'
 import { toEventFacts } from '../dashboard/state/journal.ts'
 import type { EntryText } from '../dashboard/state/journal-text.ts'
@@ -17,6 +17,7 @@ import { foldEqual, formatFencedLine, type TimeFormat } from './markdown.ts'
 export function formatEvents(facts: ReportFacts, time: TimeFormat): readonly string[] {
   const lines = [
     ...createGapLines(facts),
+    ...createSettingLines(facts),
     ...createChangeLines(facts),
     ...createPendingLines(facts),
     ...createFailureLines(facts, time),
@@ -53,6 +54,13 @@ const createGapLines = ({ visibilityPeriods }: ReportFacts): readonly Line[] =>
     at: gap.from,
     weight: gap.cause === 'unseen' ? 'warning' : 'danger',
     text: formatDataGap(gap),
+  }))
+
+const createSettingLines = ({ specChanges }: ReportFacts): readonly Line[] =>
+  specChanges.map(({ at, service, settings }) => ({
+    at,
+    weight: 'warning',
+    text: `${maskTextStrictly(service)} changed: ${formatNames(settings.map(maskTextStrictly))}`,
   }))
 
 /** Services that are created or removed one after the other, as by a stack, share a line. */

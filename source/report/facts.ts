@@ -32,6 +32,7 @@ export type ReportFacts = {
   readonly failureEpisodes: readonly FailureGroup[]
   /** Without failures, and without tasks that started, stopped or finished normally. */
   readonly changes: readonly SwarmChange[]
+  readonly specChanges: readonly SpecChange[]
   readonly updates: readonly UpdateProgress[]
   readonly commands: readonly SentCommand[]
   /** Journal entries about sequences, maintenance, injected faults and new clusters. */
@@ -128,7 +129,12 @@ export type FailureGroup = EndedTaskGroup & {
  * `earliestAt`: set if nothing was recorded for a while before the change was seen. The change happened at some time
  * between `earliestAt` and `at`.
  */
-export type SwarmChange = { readonly at: number; readonly earliestAt: number | null; readonly event: SwarmEvent }
+export type ChangeTime = { readonly at: number; readonly earliestAt: number | null }
+
+export type SwarmChange = ChangeTime & { readonly event: SwarmEvent }
+
+/** The changed settings of a service, such as `secret cert added`. Its image and its replicas have events. */
+export type SpecChange = ChangeTime & { readonly service: string; readonly settings: readonly string[] }
 
 /**
  * An update of a service. `startedAt`: `null` if no reading in the span showed its start. `replaced`: the service was

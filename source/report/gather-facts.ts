@@ -7,9 +7,10 @@ import { findSwarmEvents, nameJoinedNode } from '../swarm/cluster/events.ts'
 import { estimateClockOffset } from '../swarm/life/node-times.ts'
 import type { ObservedTask } from '../swarm/life/task-life.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
+import { nameChangedSettings } from './changed-settings.ts'
 import { trackUpdates } from './changes.ts'
 import { trackCommands } from './commands.ts'
-import type { ReportFacts, SwarmChange } from './facts.ts'
+import type { ReportFacts, SpecChange, SwarmChange } from './facts.ts'
 import { trackFailures } from './failures.ts'
 import { type ClusterDiff, IncrementalCluster } from './incremental-cluster.ts'
 import { trackProblems } from './problems.ts'
@@ -30,6 +31,7 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
   const commands = trackCommands(span.from)
   const updates = trackUpdates()
   const changes: SwarmChange[] = []
+  const specChanges: SpecChange[] = []
   const journalEntries: { readonly at: number; readonly entry: RecordedEntry }[] = []
   const hosts = new Set<string>()
   let header: HeaderLine | null = null
@@ -37,6 +39,8 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
   /** The time of the last reading, even if nothing had changed. `null` before the first reading in the span. */
   let readAt: number | null = null
   let hasState = false
+  /** A full state, with which each run of the recorder begins, has not been compared yet. */
+  let isStateReplaced = false
   let readingCount = 0
   let hasCustomPace = false
   let absences: NodeAbsences = new Map()
@@ -55,11 +59,17 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
     }
     problems.add(troubledParts, at, listOutages(absences))
     readAt = at
+    isStateReplaced = false
   }
   const addEvents = (diff: ClusterDiff, at: number, previousAt: number) => {
     const earliestAt = unrecorded.find(({ from, to }) => from < at && to > previousAt)?.from ?? null
     const events = findSwarmEvents(diff.before, diff.after)
     updates.add(diff, events, at)
+    for (const { service } of diff.after.services) {
+      const older = diff.before.serviceById.get(service.id)?.service
+      const settings = older === undefined ? [] : nameChangedSettings(older, service, isStateReplaced)
+      if (settings.length > 0) specChanges.push({ at, earliestAt, service: service.name, settings })
+    }
     for (const event of events) if (isChange(event)) changes.push({ at, earliestAt, event })
   }
   const addReading = (reading: ReadingFacts, at: number) => {
@@ -88,6 +98,7 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
       case 'full':
         cluster.replace(line.state)
         hasState = true
+        isStateReplaced = true
         if (at >= span.from) addReading(line.reading, at)
         break
       case 'difference':
@@ -122,6 +133,7 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
         const event = nameJoinedNode(change.event, cluster.nodeNames)
         return event === null ? [] : { ...change, event }
       }),
+      specChanges,
       updates: updates.result(),
       commands: commands.result(),
       journalEntries,

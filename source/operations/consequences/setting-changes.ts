@@ -12,6 +12,14 @@ export const listSettingChanges = (older: unknown, newer: unknown): readonly Set
     .filter(({ before, after }) => before !== after)
     .map(change => ({ ...change, title: shortenTitle(change.title) }))
 
+/** The changes for a summary. The settings of the tasks come first, because it may be cut, and a deploy changes labels too. */
+export function listSpecChanges(older: unknown, newer: unknown): readonly SettingChange[] {
+  const isLabel = ({ title }: SettingChange): boolean => title.startsWith('label ')
+  return joinMounts(listSettingChanges(older, newer))
+    .filter(({ title }) => title !== 'label com.docker.stack.image')
+    .toSorted((one, other) => Number(isLabel(one)) - Number(isLabel(other)))
+}
+
 /**
  * Gives an added or removed mount one line with its type and source: `mount /data: removed (was volume db)`. Each mount has a
  * type, so that setting shows whether the whole mount changes. The other settings of a new mount keep their lines.
@@ -67,7 +75,7 @@ export function explainTypedChange(change: SettingChange, revealed: readonly str
     : { ...masked, ...describeChange(label, { ...change, before: MASK }), recorded: masked.text }
 }
 
-function formatHiddenChange(label: string, { before, after }: SettingChange): string {
+export function formatHiddenChange(label: string, { before, after }: SettingChange): string {
   if (before === null) return `${label} added`
   return after === null ? `${label} removed` : `${label} changes (${MASK})`
 }

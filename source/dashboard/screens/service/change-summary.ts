@@ -1,12 +1,7 @@
 /* The last change of a service in a few words: for the why page, the events, and a service without tasks. */
 
 import { memoize } from '../../../basics/memoize.ts'
-import {
-  explainValues,
-  joinMounts,
-  listSettingChanges,
-  replaceNetworkId,
-} from '../../../operations/consequences/setting-changes.ts'
+import { explainValues, listSpecChanges, replaceNetworkId } from '../../../operations/consequences/setting-changes.ts'
 import { formatAgeInMinutes } from '../../../swarm/cluster/docker-format.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
 import { readPreviousVersion } from '../../../swarm/cluster/updates/task-version.ts'
@@ -38,14 +33,9 @@ export function summariseChanges(
   }
 }
 
-/** The settings of the tasks come first, because a summary may be cut, and a deploy changes labels too. */
-export const listLastChanges = memoize(({ hasPreviousSpec, specs }: Service): readonly SettingChange[] => {
-  const changes = hasPreviousSpec ? joinMounts(listSettingChanges(specs.previous, specs.present)) : []
-  const isLabel = ({ title }: SettingChange): boolean => title.startsWith('label ')
-  return changes
-    .filter(({ title }) => title !== 'label com.docker.stack.image')
-    .toSorted((one, other) => Number(isLabel(one)) - Number(isLabel(other)))
-})
+export const listLastChanges = memoize(({ hasPreviousSpec, specs }: Service): readonly SettingChange[] =>
+  hasPreviousSpec ? listSpecChanges(specs.previous, specs.present) : [],
+)
 
 /** Swarm also renews `updatedAt` with each new state of an update. */
 export const findChangeTime = ({ update, updatedAt }: Service): number => update?.startedAt ?? updatedAt
