@@ -18,6 +18,9 @@ export type SegmentWriter = {
   readonly sizeBytes: () => number
 }
 
+/** Another program has changed, moved or deleted the file. */
+export class FileChanged extends Error {}
+
 /** `handle`: opened for appending, so that a write to an emptied file leaves no hole. `bytes`: the size of the file. */
 export function createSegmentWriter(handle: FileHandle, bytes: number, isCompressed: boolean): SegmentWriter {
   const file = new FileAppender(handle, bytes)
@@ -132,15 +135,16 @@ class FileAppender {
   async check(name: string): Promise<void> {
     const found = await lstatOrNull(name)
     const { dev, ino, nlink } = await this.#handle.stat()
-    if (found === null) throw new Error(nlink === 0 ? 'the file was deleted' : 'the file was renamed')
-    if (found.dev !== dev || found.ino !== ino) throw new Error('the file was replaced')
+    if (found === null) throw new FileChanged(nlink === 0 ? 'the file was deleted' : 'the file was renamed')
+    if (found.dev !== dev || found.ino !== ino) throw new FileChanged('the file was replaced')
     await this.#checkSize()
   }
 
   /** Rejects if the file does not end where the last write ended, because further lines could not be read. */
   async #checkSize(): Promise<void> {
     const { size } = await this.#handle.stat()
-    if (size !== this.bytes) throw new Error(size === 0 ? 'the file was emptied' : 'another program changed the file')
+    if (size !== this.bytes)
+      throw new FileChanged(size === 0 ? 'the file was emptied' : 'another program changed the file')
   }
 
   /** Marks the written data as complete. A later sync brings it to the disk, which could take too long to wait for. */

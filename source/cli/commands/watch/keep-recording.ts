@@ -51,11 +51,13 @@ export function keepRecording(options: {
     printedCause = null
   }
 
-  function onFailed({ text, cause }: RecordingFailure): void {
+  function onFailed({ text, cause, isFileChanged }: RecordingFailure): void {
     recorder = null
-    if (cause !== printedCause) print(`${text}. Trying again every ${formatDuration(RETRY_MS)}`)
+    const isRetriedAtOnce = isFileChanged === true && printedCause === null
+    if (cause !== printedCause)
+      print(isRetriedAtOnce ? text : `${text}. Trying again every ${formatDuration(RETRY_MS)}`)
     printedCause = cause
-    clock.after(RETRY_MS, () => {
+    clock.after(isRetriedAtOnce ? 0 : RETRY_MS, () => {
       if (!isClosed) whenStarted = start()
     })
   }

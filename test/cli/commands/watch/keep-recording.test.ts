@@ -130,22 +130,22 @@ const ROTATIONS = {
 
 for (const name of ['night.jsonl', 'night.jsonl.gz']) {
   for (const [option, { cause, rotate }] of Object.entries(ROTATIONS)) {
-    test(`${name}: logrotate's ${option} prints one line, recording resumes, and all parts can be read`, async context => {
+    test(`${name}: logrotate's ${option} prints one line, recording resumes at once, and all parts can be read`, async context => {
       const file = folderWith(context)(name)
-      const { recorder, printed, read, retry } = start(context, file)
+      const { recorder, clock, printed, read } = start(context, file)
       await read()
       await waitFor('the first reading', () => countReadings(file))
       for (const round of [1, 2]) {
         if (round === 2) renameSync(`${file}.1`, `${file}.2`)
         rotate(file)
         await read()
+        await waitFor('the stop', () => printed.length === 2 * round - 1)
+        clock.advance(0)
         await read()
-        assert.equal(await countReadings(file), round)
-        await retry()
         await waitFor('the message', () => printed.length === 2 * round)
       }
       await recorder.close()
-      const stopped = `Stopped recording to FILE: ${cause}${RETRY}`
+      const stopped = `Stopped recording to FILE: ${cause}`
       assert.deepEqual([printed, await countReadings(file)], [[stopped, AGAIN, stopped, AGAIN], 3])
       const next = start(context, file)
       await next.read()
@@ -165,7 +165,7 @@ test('a file that replaces the recording is reported and not changed', async con
   await read()
   await retry(3)
   assert.deepEqual(printed, [
-    `Stopped recording to FILE: the file was replaced${RETRY}`,
+    `Stopped recording to FILE: the file was replaced`,
     `FILE is not a recording and was not changed: record to another file${RETRY}`,
   ])
   assert.equal(readFileSync(file, 'utf8'), 'Dear diary,\n')

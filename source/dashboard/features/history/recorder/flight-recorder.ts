@@ -7,6 +7,7 @@ import { explainWriteError } from '../../../../files/file-error.ts'
 import { type RecordedLine, serializeLine } from '../../../../recording/line.ts'
 import { lockRecording, type RecordingLock } from '../../../../recording/recording-lock.ts'
 import { isCompressedName, type OpenFile, SegmentChain } from '../../../../recording/segment-chain.ts'
+import { FileChanged } from '../../../../recording/segment-writer.ts'
 import type { AppEvent } from '../../../state/event.ts'
 import type { State } from '../../../state/state.ts'
 import { createLineBuilder, type LineBatch, type LineBuilder } from './line-builder.ts'
@@ -36,6 +37,8 @@ export type RecordingFailure = {
   readonly text: string
   /** The same for failures with one cause, whether they prevent the start or stop the recording. */
   readonly cause: string
+  /** Another program has taken the file away, so a new one will probably work. */
+  readonly isFileChanged?: boolean
 }
 
 /**
@@ -199,7 +202,7 @@ class Recorder implements FlightRecorder {
 
   #explainStop(error: unknown): RecordingFailure {
     const cause = explainWriteError(error)
-    return { text: `${this.#stopMessage()}: ${cause}`, cause }
+    return { text: `${this.#stopMessage()}: ${cause}`, cause, isFileChanged: error instanceof FileChanged }
   }
 
   #stopMessage(): string {
