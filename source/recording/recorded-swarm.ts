@@ -20,7 +20,7 @@ import { RecordedCollection } from './recorded-collection.ts'
 export type SwarmDifference = { readonly tasks: TaskDifference; readonly haveNodesChanged: boolean }
 
 type RecordedContext = {
-  readonly snapshot: Pick<Snapshot, 'clusterId' | 'takenAt'>
+  readonly snapshot: Pick<Snapshot, 'clusterId' | 'takenAt' | 'swarm'>
   readonly serviceById: ReadonlyMap<string, { readonly service: Service }>
   readonly isSimulated: boolean
 }
@@ -105,9 +105,9 @@ export class RecordedSwarm {
       }),
     )
     if (this.#context === null) {
-      const { clusterId, takenAt, scenario } = readSwarmInfo(this.#info)
+      const { clusterId, takenAt, swarm, scenario } = readSwarmInfo(this.#info)
       this.#context = {
-        snapshot: { clusterId, takenAt },
+        snapshot: { clusterId, takenAt, swarm },
         serviceById: this.#serviceById,
         isSimulated: scenario !== '',
       }
@@ -160,7 +160,7 @@ export class RecordedSwarm {
 }
 
 /** Reads the fields of a snapshot that depend only on the engine's info. */
-export const readSwarmInfo = (info: ApiInfo): Pick<Snapshot, 'clusterId' | 'takenAt' | 'scenario'> =>
+export const readSwarmInfo = (info: ApiInfo): Pick<Snapshot, 'clusterId' | 'takenAt' | 'swarm' | 'scenario'> =>
   readSnapshot({ info, version: {}, nodes: [], services: [], tasks: [] })
 
 /** The resources that are read separately from nodes, services and tasks. Each is `null` until it was read. */

@@ -4,12 +4,13 @@ import { formatCount } from '../basics/text.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import { formatUpdateState } from '../swarm/cluster/docker-format.ts'
 import { explainUpdateChange } from '../swarm/cluster/updates/update-progress.ts'
+import type { Bounds } from '../swarm/life/node-times.ts'
 import { isPausedState, isRollbackState, type UpdateState } from '../swarm/rules/update-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
-import type { ChangeTime, ReportFacts, SwarmChange, UpdateProgress } from './facts.ts'
+import { type ChangeTime, measureBetween, type ReportFacts, type SwarmChange, type UpdateProgress } from './facts.ts'
 import type { ClusterDiff } from './incremental-cluster.ts'
-import { codeSpan, type TimeFormat } from './markdown.ts'
+import { codeSpan, formatReportDuration, type TimeFormat } from './markdown.ts'
 
 /** Collects the steps of each update, from its start to its end. */
 export function trackUpdates() {
@@ -86,8 +87,8 @@ export function formatChanges(facts: ReportFacts, time: TimeFormat): readonly st
     ),
     ...facts.updates.map(update => formatUpdate(update, time)),
   ].toSorted(compareTimes)
-  const nodes = facts.changes.flatMap(change => createLine(change, formatNodeChange(change, facts.changes), time))
   const gaps = listDataGaps(facts.visibilityPeriods)
+  const nodes = facts.changes.flatMap(change => createLine(change, formatNodeChange(change, facts.changes, gaps), time))
   const leaders = facts.changes.flatMap(change => createLine(change, formatLeaderChange(change, gaps), time))
   const sections = [
     ...formatSection('Services', services),
@@ -137,7 +138,12 @@ function formatServiceChange(event: SwarmEvent): string | null {
   }
 }
 
-function formatNodeChange({ at, event }: SwarmChange, changes: readonly SwarmChange[]): string | null {
+function formatNodeChange(
+  change: SwarmChange,
+  changes: readonly SwarmChange[],
+  gaps: readonly DataGap[],
+): string | null {
+  const { at, event } = change
   switch (event.kind) {
     case 'node-joined':
       return `${codeSpan(event.node)} joined`
@@ -149,7 +155,8 @@ function formatNodeChange({ at, event }: SwarmChange, changes: readonly SwarmCha
       const reason = event.message === '' ? '' : `: ${codeSpan(event.message)}`
       const isSameNodeDown = (other: SwarmEvent) => isNodeDownEvent(other) && other.node === event.node
       const wentDown = changes.findLast(other => other.at < at && isSameNodeDown(other.event))
-      const after = event.from === 'down' && wentDown ? ` after ${formatRoundedDuration(at - wentDown.at)}` : ''
+      const downTime = wentDown && measureBetween(boundNodeChange(wentDown, gaps), boundNodeChange(change, gaps))
+      const after = event.from === 'down' && downTime ? ` after ${formatReportDuration(downTime)}` : ''
       return `${codeSpan(event.node)} went from ${event.from} to ${event.to}${after}${reason}`
     }
     case 'node-availability-changed':
@@ -161,6 +168,13 @@ function formatNodeChange({ at, event }: SwarmChange, changes: readonly SwarmCha
     default:
       return null
   }
+}
+
+/** A change that the first reading after a gap shows has happened in that gap. So has the loss of a node that a new leader misses. */
+function boundNodeChange({ at, event }: SwarmChange, gaps: readonly DataGap[]): Bounds {
+  const hasMissedLeader = isNodeDownEvent(event) && event.from === 'unknown'
+  const gap = hasMissedLeader ? gaps.findLast(({ from }) => from < at) : findDataGap(gaps, at)
+  return { earliest: gap?.from ?? at, latest: at }
 }
 
 export const isNodeDownEvent = (event: SwarmEvent): event is SwarmEvent & { readonly kind: 'node-state-changed' } =>

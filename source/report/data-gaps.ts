@@ -24,6 +24,16 @@ export function listDataGaps(periods: readonly VisibilityPeriod[]): readonly Dat
   })
 }
 
+/**
+ * The times in which a task can have ended unseen. A recording that begins without answers may begin in a long outage, so that
+ * gap has no start. The wait for a quick first reading is none.
+ */
+export const listHidingGaps = (periods: readonly VisibilityPeriod[]): readonly DataGap[] =>
+  listDataGaps(periods).flatMap(gap => {
+    if (gap.from > (periods[0]?.from ?? 0)) return gap
+    return gap.cause === 'unseen' ? [] : { ...gap, from: 0 }
+  })
+
 const WORST_FIRST = ['no-quorum', 'election', 'no-answer'] as const
 
 /** The gap that contains this time, or that ended at most `delayMs` before it. */

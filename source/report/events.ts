@@ -10,8 +10,8 @@ import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { describeMaskedEntry } from './commands.ts'
 import { formatDataGap, listDataGaps } from './data-gaps.ts'
 import type { FailureGroup, ReportFacts, SwarmChange } from './facts.ts'
-import { formatEndState } from './failures.ts'
-import { foldEqual, formatFencedLine, type TimeFormat } from './markdown.ts'
+import { formatEndState } from './format-failures.ts'
+import { foldEqual, formatFencedLine, formatReportTime, type TimeFormat } from './markdown.ts'
 
 /** Formats the most important events in order of time. Equal events are folded before any is left out. */
 export function formatEvents(facts: ReportFacts, time: TimeFormat): readonly string[] {
@@ -106,12 +106,14 @@ function createFailureLines({ failureEpisodes }: ReportFacts, time: TimeFormat):
   return failureEpisodes.map(group => {
     const { count, firstAt, reportedAt, lostWith, nodes, slots } = group
     const first = count === 1 || lostWith !== null ? '' : 'first '
+    const isSeen = group.first.earliest === group.first.latest && !group.first.isEstimate
+    const when = isSeen ? '' : `, ${first}${formatReportTime(group.first, time)}`
     const late = reportedAt === null ? '' : `, ${first}reported at ${time.format(reportedAt)}`
     const text =
       lostWith === null
         ? formatCrashes(group)
         : formatLoss(group, maskTextStrictly(nodes[0] ?? ''), slots.map(maskTextStrictly))
-    return { at: firstAt, weight: 'danger', text: `${text}${late}` }
+    return { at: firstAt, weight: 'danger', text: `${text}${when}${late}` }
   })
 }
 

@@ -5,6 +5,7 @@ import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import type { EndedTaskGroup } from '../swarm/cluster/slots/failures.ts'
 import type { Blocker } from '../swarm/doctor/blockers.ts'
 import type { SwarmProblem } from '../swarm/doctor/verdict.ts'
+import type { Bounds } from '../swarm/life/node-times.ts'
 import type { ObservedTask } from '../swarm/life/task-life.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
 
@@ -30,9 +31,11 @@ export type ReportFacts = {
   readonly failures: readonly ServiceFailures[]
   /** The same failures by their episodes, oldest first. */
   readonly failureEpisodes: readonly FailureGroup[]
+  /** When each task failed or was lost, also if its node has never reported that. */
+  readonly taskLosses: readonly (Bounds & { readonly serviceId: string })[]
   /** Without failures, and without tasks that started, stopped or finished normally. */
   readonly changes: readonly SwarmChange[]
-  readonly specChanges: readonly SpecChange[]
+  readonly specChanges: readonly ChangedSettings[]
   readonly updates: readonly UpdateProgress[]
   readonly commands: readonly SentCommand[]
   /** Journal entries about sequences, maintenance, injected faults and new clusters. */
@@ -46,7 +49,18 @@ export type TrackedReading = {
   /** The clock of the report minus the swarm's. */
   readonly clockOffsetMs: number
   readonly observe: (task: Task) => ObservedTask
+  readonly heartbeatMs: number
+  /** All times without data, also those outside the span, oldest first. */
+  readonly gaps: readonly (TimeSpan & { readonly cause: Visibility })[]
+  /** The leaders up to this reading, oldest first. */
+  readonly leaders: readonly { readonly since: number; readonly nodeId: string | undefined }[]
 }
+
+/** A time within bounds, which are equal if it was seen. `isEstimate`: it was not, but `at` is at most a heartbeat off. */
+export type ReportTime = Bounds & { readonly at: number; readonly isEstimate: boolean }
+
+/** A duration between two such times. */
+export type ReportDuration = { readonly minMs: number; readonly maxMs: number; readonly isEstimate: boolean }
 
 /** The worst problem of an object in one episode. */
 export type RecordedProblem = Omit<SwarmProblem, 'kinds'> & {
@@ -61,6 +75,7 @@ export type RecordedProblem = Omit<SwarmProblem, 'kinds'> & {
   readonly isMinimum?: boolean
   /** How long such an outage can have been. */
   readonly maxMs?: number
+  readonly isEstimate?: boolean
   readonly blocker?: Blocker
 }
 
@@ -71,8 +86,12 @@ export type ServiceOutage = TimeSpan & {
   readonly isOpen: boolean
   /** How much earlier it may have begun: in a time without data, or with an engine that was back before Swarm missed it. */
   readonly maxUnseenMs: number
+  /** The task whose end began it has only a range for that time. */
+  readonly isStartUnknown: boolean
   /** Its time without data in which Swarm has replaced a task. That task may have run. */
   readonly doubtfulMs: number
+  /** Its start is the estimate of a loss, with a long heartbeat. */
+  readonly isEstimate: boolean
 }
 
 /**
@@ -89,6 +108,8 @@ export type ServiceShortage = {
   readonly isBelowTargetMinimum: boolean
   /** The same for `noneRunningMs`, or the span ends while only tasks on silent nodes may run. */
   readonly isNoneRunningMinimum: boolean
+  /** A period begins with the estimate of a loss, with a long heartbeat. */
+  readonly isEstimate: boolean
   /** The periods below target, oldest first. */
   readonly periods: readonly TimeSpan[]
   readonly outages: readonly ServiceOutage[]
@@ -112,14 +133,15 @@ export type FailureGroup = EndedTaskGroup & {
   /** When the first failure was reported, if its node had been away; otherwise `null`. */
   readonly reportedAt: number | null
   readonly slots: readonly string[]
+  readonly first: ReportTime
+  readonly last: ReportTime
   readonly recovery: {
     /** The number of failures before which another task was already running. */
     readonly replacedCount: number
-    /** The number of other failures after which the slot ran again. */
-    readonly recoveredCount: number
-    /** The median time until the slot ran again. */
-    readonly medianMs: number
-    readonly longestMs: number
+    /** For each other failure after which the slot ran again, the time until then. The shortest comes first. */
+    readonly durations: readonly ReportDuration[]
+    /** The number of failures after which the slot has run only in a gap, if at all. */
+    readonly unseenCount: number
     /** Slots that did not run again before the end of the span, although they still existed. */
     readonly stillDown: readonly string[]
   }
@@ -134,7 +156,7 @@ export type ChangeTime = { readonly at: number; readonly earliestAt: number | nu
 export type SwarmChange = ChangeTime & { readonly event: SwarmEvent }
 
 /** The changed settings of a service, such as `secret cert added`. Its image and its replicas have events. */
-export type SpecChange = ChangeTime & { readonly service: string; readonly settings: readonly string[] }
+export type ChangedSettings = ChangeTime & { readonly service: string; readonly settings: readonly string[] }
 
 /**
  * An update of a service. `startedAt`: `null` if no reading in the span showed its start. `replaced`: the service was
@@ -168,6 +190,12 @@ export type SentCommand = {
 export function totalDurationMs(periods: readonly VisibilityPeriod[], ...visibilities: readonly Visibility[]): number {
   return measureSpans(periods.filter(({ visibility }) => visibilities.includes(visibility)))
 }
+
+export const measureBetween = (from: Bounds, to: Bounds): ReportDuration => ({
+  minMs: Math.max(0, to.earliest - from.latest),
+  maxMs: Math.max(0, to.latest - from.earliest),
+  isEstimate: false,
+})
 
 /** Their total length in milliseconds. */
 export const measureSpans = (spans: Iterable<TimeSpan>): number => sum(Array.from(spans, ({ from, to }) => to - from))

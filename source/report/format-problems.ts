@@ -33,7 +33,7 @@ export const formatProblemObject = ({ object }: RecordedProblem): string =>
   'name' in object ? codeSpan(object.name) : `the ${object.kind}`
 
 /** `text` is Markdown. */
-type Entry = Pick<RecordedProblem, 'firstAt' | 'totalMs' | 'isOpen' | 'isMinimum' | 'maxMs' | 'text'> & {
+type Entry = Pick<RecordedProblem, 'firstAt' | 'totalMs' | 'isOpen' | 'isMinimum' | 'maxMs' | 'isEstimate' | 'text'> & {
   readonly severity: RecordedProblem['severity'] | 'unknown'
   /** Set if the entry stands for several episodes: all of them, in order of time. */
   readonly episodes?: readonly RecordedProblem[]
@@ -133,7 +133,11 @@ function formatDuration(equal: readonly Entry[], time: TimeFormat): string {
   const isLowerBound = equal.some(({ isMinimum }) => isMinimum)
   const max = formatRoundedDuration(sum(equal.map(({ totalMs, maxMs }) => maxMs ?? totalMs)))
   return [
-    formatLowerBound(sumMs, isLowerBound),
+    formatLowerBound(
+      sumMs,
+      isLowerBound,
+      equal.some(({ isEstimate }) => isEstimate),
+    ),
     max === formatRoundedDuration(sumMs) ? '' : `, up to ${max}`,
     equal.length === 1 ? '' : ` in ${equal.length} episodes, the last at ${time.format(equal.at(-1)?.firstAt ?? 0)}`,
     equal.some(({ isOpen }) => isOpen) ? ', not ended' : '',

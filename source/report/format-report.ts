@@ -8,10 +8,10 @@ import { formatFailureReason, formatRestarted } from '../swarm/cluster/slots/tas
 import { formatMarkdownTable } from '../text/tables.ts'
 import { countLeaderChanges, formatChanges, hasUpdateFailed, isNodeDownEvent } from './changes.ts'
 import { formatSentCommands } from './commands.ts'
-import { formatDataGap, listDataGaps } from './data-gaps.ts'
+import { type DataGap, formatDataGap, listDataGaps } from './data-gaps.ts'
 import { formatEvents } from './events.ts'
 import { type ReportFacts, type ServiceShortage, totalDurationMs } from './facts.ts'
-import { formatFailures } from './failures.ts'
+import { formatFailures } from './format-failures.ts'
 import { formatProblemObject, formatRecordedProblems } from './format-problems.ts'
 import { formatShortages } from './format-shortages.ts'
 import { codeSpan, createTimeFormat, formatLowerBound, type TimeFormat } from './markdown.ts'
@@ -74,7 +74,9 @@ function formatVerdict(facts: ReportFacts): string {
   const { services, failureEpisodes, visibilityPeriods, changes, updates, commands } = facts
   const gaps = listDataGaps(visibilityPeriods).toSorted((one, other) => other.to - other.from - (one.to - one.from))
   const formatGaps = (isRecorded: boolean): readonly string[] => {
-    const texts = gaps.filter(({ cause }) => (cause !== 'unseen') === isRecorded).map(formatDataGap)
+    const texts = gaps
+      .filter(({ cause }) => (cause !== 'unseen') === isRecorded)
+      .map(gap => formatGapWithLosses(gap, facts))
     return texts.length === 0 ? [] : [listNames(texts, MAX_PERIODS)]
   }
   const belowTarget = services.filter(({ belowTargetMs }) => belowTargetMs > 0)
@@ -114,11 +116,18 @@ function formatVerdict(facts: ReportFacts): string {
 
 const MAX_NAMED_OBJECTS = 5
 
+/** A service can be dead for a whole gap, and run again at the first reading after it. */
+function formatGapWithLosses(gap: DataGap, { taskLosses }: ReportFacts): string {
+  const inGap = taskLosses.filter(({ earliest, latest }) => earliest < gap.to && latest > gap.from)
+  const { size } = new Set(inGap.map(({ serviceId }) => serviceId))
+  return `${formatDataGap(gap)}${size === 0 ? '' : ` while ${formatCount(size, 'service')} lost tasks`}`
+}
+
 function formatBelowTarget(belowTarget: readonly ServiceShortage[], serviceCount: number): string {
   const [longest, ...others] = belowTarget.toSorted((one, other) => other.belowTargetMs - one.belowTargetMs)
   if (longest === undefined) return ''
   const name = codeSpan(longest.name)
-  const duration = formatLowerBound(longest.belowTargetMs, longest.isBelowTargetMinimum)
+  const duration = formatLowerBound(longest.belowTargetMs, longest.isBelowTargetMinimum, longest.isEstimate)
   if (others.length === 0) return `${name} was below target for ${duration}`
   return `${belowTarget.length} of ${formatCount(serviceCount, 'service')} were below target, ${name} the longest: ${duration}`
 }

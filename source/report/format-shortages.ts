@@ -39,21 +39,23 @@ export function formatShortages({ services, visibilityPeriods }: ReportFacts, ti
 const MAX_SERVICES = 100
 
 function formatRow(service: ServiceShortage, time: TimeFormat): readonly string[] {
-  const { name, belowTargetMs, isBelowTargetMinimum, periods, worst } = service
+  const { name, belowTargetMs, isBelowTargetMinimum, isEstimate, periods, worst } = service
   const longestMs = periods.reduce((longest, { from, to }) => Math.max(longest, to - from), 0)
   return [
     tableCodeSpan(name),
-    formatLowerBound(belowTargetMs, isBelowTargetMinimum),
+    formatLowerBound(belowTargetMs, isBelowTargetMinimum, isEstimate),
     formatNoneRunning(service),
     String(periods.length),
-    periods.length === 1 ? '' : formatLowerBound(longestMs, isBelowTargetMinimum),
-    worst === null ? '' : `${worst.running} of ${worst.desired} at ${time.format(worst.at)}`,
+    periods.length === 1 ? '' : formatLowerBound(longestMs, isBelowTargetMinimum, isEstimate),
+    worst === null
+      ? ''
+      : `${worst.running} of ${worst.desired} at ${isEstimate ? 'about ' : ''}${time.format(worst.at)}`,
   ]
 }
 
-function formatNoneRunning({ noneRunningMs, isNoneRunningMinimum }: ServiceShortage): string {
+function formatNoneRunning({ noneRunningMs, isNoneRunningMinimum, isEstimate }: ServiceShortage): string {
   if (noneRunningMs === 0) return isNoneRunningMinimum ? 'unknown' : ''
-  return formatLowerBound(noneRunningMs, isNoneRunningMinimum)
+  return formatLowerBound(noneRunningMs, isNoneRunningMinimum, isEstimate)
 }
 
 function formatCauses({ name, causes }: ServiceShortage): readonly string[] {

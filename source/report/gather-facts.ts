@@ -1,16 +1,16 @@
 import { CopyOnWrite } from '../basics/copy-on-write.ts'
 import { clipPeriods, type TimeSpan, type VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
-import { listOutages, type NodeAbsences, nodeLostAt, updateNodeAbsences } from '../dashboard/state/node-absences.ts'
+import { listOutages, type NodeAbsences, observeTask, updateNodeAbsences } from '../dashboard/state/node-absences.ts'
 import type { HeaderLine, ReadingFacts, RecordedEntry, RecordedLine } from '../recording/line.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import { findSwarmEvents, nameJoinedNode } from '../swarm/cluster/events.ts'
 import { estimateClockOffset } from '../swarm/life/node-times.ts'
-import type { ObservedTask } from '../swarm/life/task-life.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
 import { nameChangedSettings } from './changed-settings.ts'
 import { trackUpdates } from './changes.ts'
 import { trackCommands } from './commands.ts'
-import type { ReportFacts, SpecChange, SwarmChange } from './facts.ts'
+import { listHidingGaps } from './data-gaps.ts'
+import type { ChangedSettings, ReportFacts, SwarmChange, TrackedReading } from './facts.ts'
 import { trackFailures } from './failures.ts'
 import { type ClusterDiff, IncrementalCluster } from './incremental-cluster.ts'
 import { trackProblems } from './problems.ts'
@@ -24,6 +24,7 @@ import { trackShortages } from './shortages.ts'
 export function createFactGatherer(periods: readonly VisibilityPeriod[], span: TimeSpan) {
   const periodsInSpan = clipPeriods(periods, span)
   const unrecorded = periodsInSpan.filter(({ visibility }) => visibility === 'unseen')
+  const gaps = listHidingGaps(periods)
   const cluster = new IncrementalCluster()
   const problems = trackProblems()
   const services = trackShortages()
@@ -31,8 +32,9 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
   const commands = trackCommands(span.from)
   const updates = trackUpdates()
   const changes: SwarmChange[] = []
-  const specChanges: SpecChange[] = []
+  const specChanges: ChangedSettings[] = []
   const journalEntries: { readonly at: number; readonly entry: RecordedEntry }[] = []
+  const leaders: TrackedReading['leaders'][number][] = []
   const hosts = new Set<string>()
   let header: HeaderLine | null = null
   let lastLineAt = 0
@@ -44,15 +46,19 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
   let readingCount = 0
   let hasCustomPace = false
   let absences: NodeAbsences = new Map()
-  const observe = (task: Task): ObservedTask => ({ task, removedAt: null, nodeLostAt: nodeLostAt(absences, task) })
 
   const compareWithLast = (at: number, roundTripMs = 0) => {
     const diff = cluster.takeDiff()
     const { troubledParts } = cluster
-    const { nodes, takenAt } = troubledParts.snapshot
-    absences = updateNodeAbsences(absences, nodes, takenAt, new CopyOnWrite())
+    const { snapshot } = troubledParts
+    absences = updateNodeAbsences(absences, snapshot.nodes, snapshot, new CopyOnWrite())
     if (diff !== null) {
-      const reading = { at, readAt, clockOffsetMs: estimateClockOffset(at, roundTripMs, takenAt), observe }
+      const nodeId = troubledParts.quorum.leader?.nodeId
+      if (nodeId !== leaders.at(-1)?.nodeId) leaders.push({ since: at, nodeId })
+      const { heartbeatMs } = snapshot.swarm
+      const observe = (task: Task) => observeTask({ nodeAbsences: absences, heartbeatMs }, task)
+      const clockOffsetMs = estimateClockOffset(at, roundTripMs, snapshot.takenAt)
+      const reading = { at, readAt, clockOffsetMs, observe, heartbeatMs, gaps, leaders }
       services.add(diff, reading)
       failures.add(diff, reading)
       if (readAt !== null) addEvents(diff, at, readAt)

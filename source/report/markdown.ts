@@ -9,6 +9,7 @@ import {
 } from '../dashboard/state/calendar.ts'
 import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { toCellCode, toInlineCode } from '../text/markdown.ts'
+import type { ReportDuration, ReportTime } from './facts.ts'
 
 /**
  * Puts untrusted text into a code span, so that it cannot become HTML, a link or a mention, and cannot end the span or
@@ -89,6 +90,22 @@ export function foldEqual<Line extends { readonly text: string }>(
   })
 }
 
-/** `at least 2 min` for a time that may have been longer. */
-export const formatLowerBound = (ms: number, isMinimum: boolean): string =>
-  `${isMinimum ? 'at least ' : ''}${formatRoundedDuration(ms)}`
+/** `at least 2 min` for a time that may have been longer, `about 2 min` for an estimate. */
+export function formatLowerBound(ms: number, isMinimum: boolean, isEstimate = false): string {
+  const duration = formatRoundedDuration(ms)
+  if (isEstimate) return `about ${duration}${isMinimum ? ' or more' : ''}`
+  return isMinimum ? `at least ${duration}` : duration
+}
+
+/** `7 s`, `about 2 min`, `at most 2 min`, or `at least 7 s, up to 2 min`. */
+export function formatReportDuration({ minMs, maxMs, isEstimate }: ReportDuration): string {
+  const [min, max] = [formatRoundedDuration(minMs), formatRoundedDuration(maxMs)]
+  if (min === max) return formatLowerBound(maxMs, false, isEstimate)
+  return minMs === 0 ? `at most ${max}` : `at least ${min}, up to ${max}`
+}
+
+/** `at 12:00:05`, `at about 12:00:05`, or `between 12:00:05 and 12:10:00`. */
+export const formatReportTime = ({ at, earliest, latest, isEstimate }: ReportTime, time: TimeFormat): string =>
+  earliest < latest
+    ? `between ${time.format(earliest)} and ${time.format(latest)}`
+    : `at ${isEstimate ? 'about ' : ''}${time.format(at)}`

@@ -126,12 +126,12 @@ const MIN_OUTAGE_MS = 25_000
 const isLong = ({ from, to, maxUnseenMs }: ServiceOutage): boolean => to - from + maxUnseenMs >= MIN_OUTAGE_MS
 
 function sumUpOutage(outage: ServiceOutage, object: SwarmProblem['object'], gaps: readonly DataGap[]): RecordedProblem {
-  const { from, to, text, isOpen, maxUnseenMs, doubtfulMs } = outage
+  const { from, to, text, isOpen, maxUnseenMs, doubtfulMs, isStartUnknown, isEstimate } = outage
   const [first, last] = [findDataGap(gaps, from, maxUnseenMs), findDataGap(gaps, to)]
-  const isMinimum = (first ?? last) !== undefined || doubtfulMs > 0
+  const isMinimum = (first ?? last) !== undefined || doubtfulMs > 0 || isStartUnknown
   const range = isMinimum && { isMinimum, ...(!isOpen && { maxMs: (last?.to ?? to) - from + maxUnseenMs }) }
   const times = { firstAt: from, lastAt: to, totalMs: to - from - doubtfulMs, ...range }
-  return { severity: 'critical', object, text, ...times, isOpen, isOutage: true }
+  return { severity: 'critical', object, text, ...times, isOpen, isEstimate, isOutage: true }
 }
 
 /** The part of an episode outside the long outages of its service; `null` if that is only their beginning or their end. */

@@ -10,11 +10,12 @@ import { isUpdateRunning } from '../swarm/cluster/updates/update-progress.ts'
 import { rateShortage } from '../swarm/doctor/finding.ts'
 import { mayHaveEndedWithEngine } from '../swarm/life/outcome.ts'
 import { findLossTime } from '../swarm/life/task-life.ts'
-import { MISSED_HEARTBEATS_MS } from '../swarm/life/task-times.ts'
+import { findHeartbeatTimeoutMs, isLongHeartbeat } from '../swarm/rules/heartbeat.ts'
 import { isLive, isTerminal } from '../swarm/rules/task-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
 import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
+import { dateEnd } from './end-time.ts'
 import { intersectPeriods, measureSpans, type ServiceShortage, type TrackedReading } from './facts.ts'
 import type { ClusterDiff } from './incremental-cluster.ts'
 
@@ -82,6 +83,9 @@ type Shortage = {
   readonly task: Task | undefined
   /** The last change of that task, if its node was there to date it; otherwise 0. */
   readonly notBefore: number
+  /** The earliest time at which that task can have ended, if its end is a range. */
+  readonly earliest: number | null
+  readonly heartbeatMs: number
   /** The times of the readings that showed a new task. */
   readonly replacedAt: number[]
   /** Why that task ended, if it did not fail: `w1 is drained`. A node can show that later than its tasks. */
@@ -130,6 +134,8 @@ function continueShortage(
       worst,
       task: start.task,
       notBefore: start.task && isDatedInTime(start.task) ? start.task.stateAt + reading.clockOffsetMs : 0,
+      earliest: hasRecovered ? null : findEarliestEnd(start.task, entry, diff, reading),
+      heartbeatMs: reading.heartbeatMs,
       replacedAt: [],
       origin: '',
       fault: '',
@@ -138,12 +144,29 @@ function continueShortage(
     if (isDoubtful) history.doubtful = [...history.doubtful, history.current]
   } else if (hasNewTask(entry, diff)) history.current.replacedAt.push(reading.at)
   const { current } = history
-  if (current.from === current.seenAt && isLeftOnDownNode(current.task, entry, diff.after))
-    current.from = Math.min(current.from, Math.max(reading.at - MISSED_HEARTBEATS_MS, history.all.at(-2)?.to ?? 0))
+  if (current.from === current.seenAt && isLeftOnDownNode(current.task, entry, diff.after)) {
+    const lostAt = Math.max(reading.at - findHeartbeatTimeoutMs(reading.heartbeatMs), current.notBefore)
+    current.from = Math.min(current.from, Math.max(lostAt, history.all.at(-2)?.to ?? 0))
+  }
   if (counts.missing > current.worst.missing) current.worst = { ...counts, at: reading.at }
   current.origin ||= explainEnd(current.task, service, diff.after)
   current.fault ||= formatShortageCause({ service, slots: slots.filter(hasFault) }, diff.after)
 }
+
+function findEarliestEnd(
+  task: Task | undefined,
+  { service }: ClusterService,
+  { after }: ClusterDiff,
+  reading: TrackedReading,
+): number | null {
+  if (task === undefined || !isTerminal(task.state)) return null
+  const { earliest, latest } = dateEnd(task, service, after, reading)
+  return earliest < latest ? earliest : null
+}
+
+/** Only the estimate of a loss moves the start of a shortage before its first reading. */
+const hasRoughStart = ({ from, seenAt, heartbeatMs }: Shortage): boolean =>
+  from < seenAt && isLongHeartbeat(heartbeatMs)
 
 const isInDoubt = ({ unreportedIds }: Shortage): boolean => unreportedIds.length > 0
 
@@ -191,12 +214,12 @@ const NOT_ENDED = Number.POSITIVE_INFINITY
 function findLastEnd(
   { service, slots }: ClusterService,
   { before }: ClusterDiff,
-  { at, readAt, clockOffsetMs, observe }: TrackedReading,
+  { at, readAt, clockOffsetMs, observe, heartbeatMs }: TrackedReading,
 ): { readonly at: number; readonly task?: Task } {
   const previous = before.serviceById.get(service.id)
   const down = new Map(slots.flatMap(({ key, isRunning, tasks }) => (isRunning ? [] : [[key, tasks] as const])))
   const earlier = previous?.slots.filter(({ key }) => down.has(key)).flatMap(({ tasks }) => tasks) ?? []
-  const earliest = previous?.unreported ? 0 : (readAt ?? at) - MISSED_HEARTBEATS_MS
+  const earliest = previous?.unreported ? 0 : (readAt ?? at) - findHeartbeatTimeoutMs(heartbeatMs)
   const wasRunning = new Set(earlier.filter(isClaimed).map(({ id }) => id))
   const ends = [...down.values()]
     .flatMap(tasks => tasks.filter(({ id }) => wasRunning.has(id)))
@@ -240,7 +263,8 @@ function sumUpShortages(
     else periods.push({ from, to })
   }
   const lengthOf = memoize((shortage: Shortage) => measureSpans(intersectPeriods([shortage], seen)))
-  const touchesGap = ({ from, to }: TimeSpan): boolean => gaps.some(gap => gap.from <= to && from <= gap.to)
+  const mayBeLonger = ({ from, to, earliest }: Shortage): boolean =>
+    earliest !== null || gaps.some(gap => gap.from <= to && from <= gap.to)
   const [worst] = all.toSorted(
     (one, other) =>
       Number(other.hasNoneRunning) - Number(one.hasNoneRunning) ||
@@ -252,10 +276,11 @@ function sumUpShortages(
     name,
     belowTargetMs,
     noneRunningMs,
-    isBelowTargetMinimum: all.some(touchesGap),
+    isBelowTargetMinimum: all.some(mayBeLonger),
     isNoneRunningMinimum: all.some(one =>
-      one.hasNoneRunning ? touchesGap(one) : isInDoubt(one) && one.to === NOT_ENDED,
+      one.hasNoneRunning ? mayBeLonger(one) : isInDoubt(one) && one.to === NOT_ENDED,
     ),
+    isEstimate: all.some(hasRoughStart),
     periods,
     outages: all
       .filter(({ hasNoneRunning }) => hasNoneRunning)
@@ -269,6 +294,8 @@ function sumUpShortages(
           text: formatShortage(name, { ...shortage.worst, kind: 'server', cause: shortage.fault || shortage.origin }),
           isOpen: shortage.to === NOT_ENDED,
           maxUnseenMs: measureUnseenMs(shortage, gaps),
+          isEstimate: hasRoughStart(shortage),
+          isStartUnknown: shortage.earliest !== null,
           doubtfulMs: measureSpans(intersectPeriods(doubtful, [{ from, to }])),
         }
       }),
@@ -292,8 +319,9 @@ function joinOutages(shortages: readonly Shortage[]): readonly Shortage[] {
 }
 
 /** An engine that has restarted reports its dead tasks only some seconds after the swarm answers again. */
-function measureUnseenMs({ from, seenAt, unreportedMs, task, notBefore }: Shortage, gaps: readonly DataGap[]): number {
-  const delayMs = task?.lostWith === 'engine' && from === seenAt ? MISSED_HEARTBEATS_MS : 0
+function measureUnseenMs(shortage: Shortage, gaps: readonly DataGap[]): number {
+  const { from, seenAt, unreportedMs, task, notBefore, earliest, heartbeatMs } = shortage
+  const delayMs = task?.lostWith === 'engine' && from === seenAt ? findHeartbeatTimeoutMs(heartbeatMs) : 0
   const gapStart = findDataGap(gaps, from, delayMs + unreportedMs)?.from ?? from
-  return Math.max(delayMs, from - Math.max(gapStart, notBefore))
+  return Math.max(delayMs, from - Math.max(gapStart, notBefore), from - (earliest ?? from))
 }

@@ -33,13 +33,19 @@ test('the last 100 times without an answer are kept', () => {
 
 test('the last 100 absences of a node are kept', () => {
   const nodeAt = (at: number) => readNode(apiNode({ name: 'w1', state: at % 2 === 0 ? 'down' : 'ready' }))
-  const { nodeAbsences } = range(300).reduce((all, at) => addNodeAbsences(all, [nodeAt(at)], at), NO_TASK_HISTORY)
+  const { nodeAbsences } = range(300).reduce(
+    (all, at) => addNodeAbsences(all, [nodeAt(at)], { takenAt: at, swarm: { heartbeatMs: 5000 } }),
+    NO_TASK_HISTORY,
+  )
   assert.equal(nodeAbsences.get(nodeAt(0).id)?.length, 100)
 })
 
 test('the names, absences and usage of 1,000 removed nodes are kept', () => {
   const nodesAt = (at: number) => range(100).map(index => readNode(apiNode({ name: `w${at}-${index}` })))
-  const history = range(15).reduce((all, at) => addNodeAbsences(all, nodesAt(at), at), NO_TASK_HISTORY)
+  const history = range(15).reduce(
+    (all, at) => addNodeAbsences(all, nodesAt(at), { takenAt: at, swarm: { heartbeatMs: 5000 } }),
+    NO_TASK_HISTORY,
+  )
   const usageAt = (at: number) => {
     const table = { ids: nodesAt(at).map(({ id }) => id), nanoCpus: range(100), memoryBytes: range(100) }
     return { takenAt: at, nodes: table, lowerBoundIds: table.ids, services: table }

@@ -164,10 +164,15 @@ export function driveSwarm(simulator: Simulator, asked = 'node1'): SimulatedSwar
   }
 }
 
-export function setHistoryLimit(swarm: SimulatedSwarm, TaskHistoryRetentionLimit: number): void {
+export const setHistoryLimit = (swarm: SimulatedSwarm, TaskHistoryRetentionLimit: number): void =>
+  changeSwarm(swarm, { Orchestration: { TaskHistoryRetentionLimit } })
+
+export const setHeartbeat = (swarm: SimulatedSwarm, seconds: number): void =>
+  changeSwarm(swarm, { Dispatcher: { HeartbeatPeriod: seconds * 1e9 } })
+
+function changeSwarm(swarm: SimulatedSwarm, settings: object): void {
   const { Version, Spec } = swarm.call('GET', '/swarm').value as ApiSwarm
-  const spec = { ...Spec, Orchestration: { TaskHistoryRetentionLimit } }
-  assert.equal(swarm.call('POST', `/swarm/update?version=${Version?.Index}`, spec).status, 200)
+  assert.equal(swarm.call('POST', `/swarm/update?version=${Version?.Index}`, { ...Spec, ...settings }).status, 200)
 }
 
 function requestOf(machine: string, method: string, path: string, body: unknown): Request {

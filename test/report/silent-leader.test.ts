@@ -10,7 +10,7 @@ import { App } from '../helpers/dashboard/app.ts'
 /**
  * Recorded on three real managers. The leader node1 loses power at 14:12:42, and returns at 14:17:33. Elections keep Swarm
  * from marking it as Down. It reports three of its five dead tasks more than 3 s after its return. The engine of node3
- * restarts meanwhile, and there is no quorum from 14:14:43 to 14:17:03.
+ * restarts meanwhile, and there is no quorum from 14:14:43 to 14:17:03. The heartbeat period is 20 s.
  */
 const FILE = join(import.meta.dirname, 'silent-leader.jsonl.gz')
 
@@ -42,24 +42,27 @@ test('all slots of a silent node stay lost after its return', async () => {
 describe('the report of a silent node', () => {
   test('counts the time in which its tasks were dead, as the slots do', async () => {
     const text = await report('14:12', '14:19')
-    assert.match(text, /^- 14:12:37, critical, 5 min 12 s: `shop_redis: 0 of 1 running; node1 does not report`$/m)
-    assert.match(text, /^14:12:37 {2}5 tasks were lost with node1, reported at 14:17:35$/m)
+    assert.match(text, /^- 14:12:37, critical, about 5 min 12 s: `shop_redis: 0 of 1 running; node1 does not report`$/m)
     assert.match(
       text,
-      /`shop_redis`: 1 failure\n\n- lost with its node\n.* at 14:12:37\n.*\n.* again after 5 min 12 s\n/,
+      /^14:12:37 {2}5 tasks were lost with node1, between 14:12:37 and 14:12:52, reported at 14:17:35$/m,
+    )
+    assert.match(
+      text,
+      /`shop_redis`: 1 failure\n\n- lost with its node\n.* between 14:12:37 and 14:12:52\n.*\n.* again after at least 4 min 57 s, up to 5 min 12 s\n/,
     )
     assert.match(text, /Verdict:.* `node1` went down; the engine of `node3` restarted;/)
   })
 
   test('finds an outage that has ended before the node returned', async () => {
     const text = await report('14:12', '14:19')
-    assert.match(text, /^- 14:16:47, critical, at least 36 s, up to 2 min 41 s: `shop_worker: 0 of 2 running/m)
+    assert.match(text, /^- 14:16:47, critical, about 36 s or more, up to 2 min 41 s: `shop_worker: 0 of 2 running/m)
     assert.doesNotMatch(text, /critical.*shop_agent/)
   })
 
   test('marks the sums that leave out the time without data', async () => {
     const text = await report('14:12', '14:19')
-    assert.match(text, /^\| `shop_redis` \| at least 2 min 31 s \| at least 2 min 31 s \|/m)
+    assert.match(text, /^\| `shop_redis` \| about 2 min 31 s or more \| about 2 min 31 s or more \|/m)
   })
 
   test('names no outage while the tasks may still run', async () => {

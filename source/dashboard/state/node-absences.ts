@@ -3,7 +3,8 @@ import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { isAwaitingFirstReport } from '../../swarm/cluster/engines/absent-node.ts'
 import { dateReportedEnd, MAX_REPORT_DELAY_MS } from '../../swarm/life/node-times.ts'
 import { hasEndedByItself, mayHaveEndedWithEngine } from '../../swarm/life/outcome.ts'
-import { MISSED_HEARTBEATS_MS } from '../../swarm/life/task-times.ts'
+import type { ObservedTask } from '../../swarm/life/task-life.ts'
+import { findFirstReportTimeoutMs, findHeartbeatTimeoutMs } from '../../swarm/rules/heartbeat.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -16,6 +17,8 @@ type Absence = {
   /** `doubted`: a new leader waits for the node's first report. `down`: Swarm has replaced the node's tasks. */
   readonly kind: 'doubted' | 'unreached' | 'down'
   readonly since: number
+  /** How long the node was probably silent before that. */
+  readonly noticeMs: number
   /** `null` while the node is away. */
   readonly until: number | null
   /** The node was drained when it left, as in a maintenance. */
@@ -23,6 +26,9 @@ type Absence = {
   /** Swarm's reason, if the node was down in its first reading. The journal has no entry for that. */
   readonly firstMessage?: string
 }
+
+/** The time of a reading, and the heartbeat period that the swarm had then. */
+export type ReadingTime = { readonly takenAt: number; readonly swarm: { readonly heartbeatMs: number } }
 
 type NodeStatus = Pick<Node, 'id' | 'state' | 'stateMessage' | 'manager' | 'availability' | 'updatedAt'>
 
@@ -34,7 +40,7 @@ type NodeStatus = Pick<Node, 'id' | 'state' | 'stateMessage' | 'manager' | 'avai
 export function updateNodeAbsences(
   known: NodeAbsences,
   nodes: readonly NodeStatus[],
-  takenAt: number,
+  reading: ReadingTime,
   copies: CopyOnWrite,
 ): NodeAbsences {
   let absences = known
@@ -42,8 +48,9 @@ export function updateNodeAbsences(
     if (absences.get(id) !== ofNode) absences = copies.mutableMap(absences).set(id, ofNode)
   }
   const { unsettled, removed } = compareWithNodes(nodes, known)
-  for (const node of unsettled) store(node.id, updateAbsences(known.get(node.id), node, takenAt))
-  for (const id of removed) store(id, addAbsence(absences.get(id) ?? NO_ABSENCES, { kind: 'down', since: takenAt }))
+  for (const node of unsettled) store(node.id, updateAbsences(known.get(node.id), node, reading))
+  const removal = { since: reading.takenAt, noticeMs: findHeartbeatTimeoutMs(reading.swarm.heartbeatMs) }
+  for (const id of removed) store(id, addAbsence(absences.get(id) ?? NO_ABSENCES, { kind: 'down', ...removal }))
   if (removed.length > MAX_REMOVED_NODES) {
     const left = copies.mutableMap(absences)
     for (const id of removed.slice(0, removed.length - MAX_REMOVED_NODES)) left.delete(id)
@@ -73,15 +80,21 @@ const MAX_REMOVED_NODES = 1_000
 const MAX_ABSENCES_PER_NODE = 100
 
 /** `before`: `undefined` in the first reading of the node. */
-function updateAbsences(before: readonly Absence[] | undefined, node: NodeStatus, takenAt: number): readonly Absence[] {
+function updateAbsences(
+  before: readonly Absence[] | undefined,
+  node: NodeStatus,
+  { takenAt, swarm: { heartbeatMs } }: ReadingTime,
+): readonly Absence[] {
   const known = before ?? NO_ABSENCES
   if (node.state !== 'ready') {
     const kind = node.state === 'down' ? 'down' : isAwaitingFirstReport(node, takenAt) ? 'doubted' : 'unreached'
+    // A new leader says so when it marks a node as down that has never reported to it.
     const hasMissedLeader = kind === 'down' && node.stateMessage.includes('"unknown" state') && node.updatedAt > 0
-    const since = node.updatedAt - (hasMissedLeader ? FIRST_REPORT_MS : 0)
+    const since = node.updatedAt - (hasMissedLeader ? findFirstReportTimeoutMs(heartbeatMs) : 0)
     return addAbsence(known, {
       kind,
       since,
+      noticeMs: hasMissedLeader || node.state === 'unknown' ? USUAL_ELECTION_MS : findHeartbeatTimeoutMs(heartbeatMs),
       ...(node.availability === 'drain' && { wasDrained: true }),
       ...(before === undefined && kind === 'down' && { firstMessage: node.stateMessage }),
     })
@@ -90,8 +103,8 @@ function updateAbsences(before: readonly Absence[] | undefined, node: NodeStatus
   return last?.until === null ? known.with(-1, { ...last, until: Math.max(takenAt, node.updatedAt) }) : known
 }
 
-/** A new leader waits this long for a node, and says so when it marks the node as down. */
-const FIRST_REPORT_MS = 30_000
+/** A node that misses a new leader has probably failed with the old one, whatever the heartbeat period. */
+const USUAL_ELECTION_MS = 15_000
 
 function addAbsence(known: readonly Absence[], absence: Omit<Absence, 'until'>): readonly Absence[] {
   const { kind } = absence
@@ -131,18 +144,24 @@ export function findSilence(absences: NodeAbsences, task: Task): number | null {
   return last?.since ?? absentSince(absences, task.nodeId)
 }
 
+/** The absences, and the swarm's heartbeat period for the losses that no reading has shown. */
+export type NodeHistory = { readonly nodeAbsences: NodeAbsences; readonly heartbeatMs: number }
+
 /**
- * When Swarm lost the node of a task; 0 if that was before the first reading. `null` if the task was not lost: it had
- * ended before, or was still there when the node returned. `removedAt`: when Swarm deleted the task.
+ * Adds when Swarm lost the node of a task. A task was not lost if it had ended before, or was still there when the node
+ * returned. `removedAt`: when Swarm deleted the task.
  */
-export function nodeLostAt(absences: NodeAbsences, task: Task, removedAt: number | null = null): number | null {
-  if (task.nodeId === '' || absences.size === 0) return null
-  const ofNode = absences.get(task.nodeId)
-  if (ofNode === undefined) return isTerminal(task.state) ? null : 0
-  return ofNode.find(absence => wasLostIn(absence, task) || wasDeletedIn(absence, task, removedAt))?.since ?? null
+export function observeTask(history: NodeHistory, task: Task, removedAt: number | null = null): ObservedTask {
+  const { nodeAbsences, heartbeatMs } = history
+  const ofNode = task.nodeId === '' || nodeAbsences.size === 0 ? NO_ABSENCES : nodeAbsences.get(task.nodeId)
+  const timeoutMs = findHeartbeatTimeoutMs(heartbeatMs)
+  const absence = ofNode?.find(one => wasLostIn(one, task, timeoutMs) || wasDeletedIn(one, task, removedAt))
+  const isNodeUnknown = ofNode === undefined && !isTerminal(task.state)
+  const nodeLostAt = isNodeUnknown ? 0 : (absence?.since ?? null)
+  return { task, removedAt, nodeLostAt, noticeMs: absence?.noticeMs ?? timeoutMs }
 }
 
-function wasLostIn({ kind, since, until }: Absence, task: Task): boolean {
+function wasLostIn({ kind, since, until }: Absence, task: Task, timeoutMs: number): boolean {
   const { state, createdAt, seen } = task
   if (!isTerminal(state) && until === null) return kind !== 'doubted'
   const isEndSeen = isTerminal(state) && state !== 'complete' && seen.earlier !== null
@@ -155,7 +174,8 @@ function wasLostIn({ kind, since, until }: Absence, task: Task): boolean {
   // Swarm replaces the tasks of a node only when it is down. Before that, the node may still have them when it is back.
   if (hasEnded && (kind === 'down' || mayHaveEndedWithEngine(task))) return true
   // A node can be marked as down, and be back, between two readings.
-  const mayHaveBeenDown = kind === 'down' || (until !== null && until - since >= MISSED_HEARTBEATS_MS)
+  const mayHaveBeenDown = kind === 'down' || (until !== null && until - since >= timeoutMs)
+  if (mayHaveBeenDown && hasEnded && state === 'shutdown') return true
   return (
     mayHaveBeenDown &&
     seen.shutdownRequestedAt !== null &&

@@ -8,9 +8,9 @@ import { mayHaveRun } from '../../swarm/life/task-times.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { findKnownUntil, isStale } from './last-known.ts'
-import { findSilence, type NodeAbsences } from './node-absences.ts'
+import { findSilence, type NodeAbsences, observeTask } from './node-absences.ts'
 import type { State } from './state.ts'
-import { type TaskHistory, withObservedHistory } from './task-history.ts'
+import type { TaskHistory } from './task-history.ts'
 
 /** The observed tasks of a slot, deleted ones included: the live task first, then the newest first. */
 type SlotTasks = readonly ObservedTask[]
@@ -27,7 +27,12 @@ const NONE: SlotTasks = []
  * past keeps old histories, and would keep their results too.
  */
 export const observedTasksBySlot = (history: TaskHistory, entry: SlotList): ReadonlyMap<string, SlotTasks> =>
-  observeSlots(entry, history.services.get(entry.service.id)?.slots ?? NO_SLOTS, history.nodeAbsences)
+  observeSlots(
+    entry,
+    history.services.get(entry.service.id)?.slots ?? NO_SLOTS,
+    history.nodeAbsences,
+    history.heartbeatMs,
+  )
 
 export type SlotList = { readonly service: Service; readonly slots: readonly Pick<Slot, 'key' | 'tasks'>[] }
 
@@ -35,8 +40,13 @@ const NO_SLOTS: ReadonlyMap<string, SlotTasks> = new Map()
 
 /** An unchanged slot keeps its merged list, so that one failing slot does not outdate the long histories of the others. */
 const observeSlots = memoizeLast(
-  ({ service, slots }: SlotList, deletedBySlot: ReadonlyMap<string, SlotTasks>, nodeAbsences: NodeAbsences) => {
-    const observe = (task: Task) => withObservedHistory({ nodeAbsences }, task)
+  (
+    { service, slots }: SlotList,
+    deletedBySlot: ReadonlyMap<string, SlotTasks>,
+    nodeAbsences: NodeAbsences,
+    heartbeatMs: number,
+  ) => {
+    const observe = (task: Task) => observeTask({ nodeAbsences, heartbeatMs }, task)
     const bySlot = new Map<string, SlotTasks>(slots.map(({ key, tasks }) => [key, tasks.map(observe)]))
     const merges = new Map<string, Merge>()
     for (const [key, deleted] of deletedBySlot) {
@@ -57,7 +67,7 @@ type Merge = Readonly<Record<'listed' | 'deleted' | 'merged', SlotTasks>>
 const LAST_MERGES = new WeakMap<Service, ReadonlyMap<string, Merge>>()
 
 const isSameObservation = (one: ObservedTask, other: ObservedTask): boolean =>
-  one.task === other.task && one.nodeLostAt === other.nodeLostAt
+  one.task === other.task && one.nodeLostAt === other.nodeLostAt && one.noticeMs === other.noticeMs
 
 /** The first task that Swarm lists stays first, because it is the current task of the slot. */
 function mergeTasks(listed: SlotTasks, deleted: SlotTasks, service: Service): SlotTasks {

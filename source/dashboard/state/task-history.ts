@@ -8,15 +8,22 @@ import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { Cluster, RememberedTasks } from '../../swarm/cluster/cluster.ts'
 import { rememberTasks } from '../../swarm/cluster/data/remembered-tasks.ts'
 import type { ObservedTask, Period } from '../../swarm/life/task-life.ts'
+import { DEFAULT_HEARTBEAT_MS } from '../../swarm/rules/heartbeat.ts'
 import { createNodeNames, type Node } from '../../swarm/snapshot/node.ts'
 import type { SeenState } from '../../swarm/snapshot/seen-state.ts'
 import type { Service, ServiceMode } from '../../swarm/snapshot/service.ts'
 import { followTask, type Task, withSeenState } from '../../swarm/snapshot/task.ts'
 import { type TaskDifference, toTaskDifference } from '../../swarm/snapshot/task-difference.ts'
-import { type NodeAbsences, nodeLostAt, updateNodeAbsences } from './node-absences.ts'
+import {
+  type NodeAbsences,
+  type NodeHistory,
+  observeTask,
+  type ReadingTime,
+  updateNodeAbsences,
+} from './node-absences.ts'
 
 /** Observed data about tasks that Swarm does not keep: deleted tasks, earlier states, and times without answers. */
-export type TaskHistory = {
+export type TaskHistory = NodeHistory & {
   readonly clusterId: string
   /** The time of the first reading, by the swarm's clock. */
   readonly firstReadAt: number
@@ -33,7 +40,6 @@ export type TaskHistory = {
   readonly seenStates: ReadonlyMap<string, ReadonlyMap<string, SeenState>>
   /** How many deleted tasks are stored for all services together. */
   readonly taskCount: number
-  readonly nodeAbsences: NodeAbsences
   /** The last known name of each node by its ID, also after its removal. */
   readonly nodeNames: ReadonlyMap<string, string>
   /** The periods without readings, oldest first. */
@@ -59,6 +65,7 @@ export const NO_TASK_HISTORY: TaskHistory = {
   seenStates: new Map(),
   taskCount: 0,
   nodeAbsences: new Map(),
+  heartbeatMs: DEFAULT_HEARTBEAT_MS,
   nodeNames: new Map(),
   gaps: [],
 }
@@ -94,7 +101,7 @@ export function updateTaskHistory(
         : toTaskDifference(diffLists(before.snapshot.reportedTasks, after.snapshot.reportedTasks, ({ id }) => id)),
     { limits },
   )
-  return addNodeAbsences(updated, after.snapshot.nodes, after.snapshot.takenAt)
+  return addNodeAbsences(updated, after.snapshot.nodes, after.snapshot)
 }
 
 /** How a reading has followed the one before. Durations are by this machine's clock: a simulation may run faster. */
@@ -130,13 +137,14 @@ const MAX_GAPS = 100
 export function addNodeAbsences(
   history: TaskHistory,
   nodes: readonly Node[],
-  takenAt: number,
+  reading: ReadingTime,
   copies = new CopyOnWrite(),
 ): TaskHistory {
-  const nodeAbsences = updateNodeAbsences(history.nodeAbsences, nodes, takenAt, copies)
+  const { heartbeatMs } = reading.swarm
+  const nodeAbsences = updateNodeAbsences(history.nodeAbsences, nodes, reading, copies)
   const nodeNames = updateNodeNames(history.nodeNames, nodes, nodeAbsences)
   const isSame = nodeAbsences === history.nodeAbsences && nodeNames === history.nodeNames
-  return isSame ? history : { ...history, nodeAbsences, nodeNames }
+  return isSame && heartbeatMs === history.heartbeatMs ? history : { ...history, nodeAbsences, nodeNames, heartbeatMs }
 }
 
 /** The name of a removed node is kept as long as its absences. */
@@ -198,9 +206,7 @@ function applyDifference(
 ): TaskHistory {
   if (removed.length + addedTasks.length + changed.length === 0) return history
   const removedAt = after.snapshot.takenAt
-  const deleted = removed
-    .map(task => recallTask(history, task))
-    .map(task => ({ task, removedAt, nodeLostAt: nodeLostAt(history.nodeAbsences, task, removedAt) }))
+  const deleted = removed.map(task => recallTask(history, task)).map(task => observeTask(history, task, removedAt))
   const services = copies.mutableMap(history.services)
   let { taskCount } = history
   const replace = (id: string, known: ServiceHistory, next: ServiceHistory) => {
@@ -259,13 +265,6 @@ function updateSeenStates(
 export const recallTask = ({ seenStates }: TaskHistory, task: Task): Task =>
   withSeenState(task, seenStates.get(task.serviceId)?.get(task.id) ?? task.seen)
 
-/** Adds the observed history to a task that Swarm still lists. */
-export const withObservedHistory = ({ nodeAbsences }: Pick<TaskHistory, 'nodeAbsences'>, task: Task): ObservedTask => ({
-  task,
-  removedAt: null,
-  nodeLostAt: nodeLostAt(nodeAbsences, task),
-})
-
 const EMPTY_SERVICE_HISTORY: ServiceHistory = { slots: new Map(), taskCount: 0, removedAt: null, newestCreatedAt: 0 }
 
 function addDeletedTasks(
@@ -290,7 +289,10 @@ function addDeletedTasks(
 }
 
 /** Makes a deleted task use the equal values of the one before it. Own copies would double its memory. */
-function shareValues({ task, removedAt, nodeLostAt }: ObservedTask, before: ObservedTask | undefined): ObservedTask {
+function shareValues(
+  { task, removedAt, nodeLostAt, noticeMs }: ObservedTask,
+  before: ObservedTask | undefined,
+): ObservedTask {
   const share = <Name extends keyof Task>(name: Name): Task[Name] =>
     before !== undefined && isSameData(task[name], before.task[name]) ? before.task[name] : task[name]
   const shared: Task = {
@@ -307,7 +309,7 @@ function shareValues({ task, removedAt, nodeLostAt }: ObservedTask, before: Obse
     // A copy has no spare capacity.
     addresses: task.addresses.slice(),
   }
-  return { task: shared, removedAt, nodeLostAt }
+  return { task: shared, removedAt, nodeLostAt, noticeMs }
 }
 
 /**

@@ -1,7 +1,9 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { isPersistent } from '../../swarm/cluster/data/task-volumes.ts'
 import { discardsLog } from '../../swarm/cluster/engines/log-driver.ts'
 import { isAlwaysServer, KEEPS_RUNNING_LABEL } from '../../swarm/cluster/service-kind.ts'
 import { explainTaskState } from '../../swarm/cluster/slots/explain-state.ts'
+import { toFailureFacts } from '../../swarm/cluster/slots/failure-series.ts'
 import { describeTaskEnd } from '../../swarm/cluster/slots/task-end.ts'
 import { findReferenceInError } from '../../swarm/cluster/updates/removed-references.ts'
 import { extendStartPeriod, inspectHealthCheck } from '../../swarm/errors/exit-errors.ts'
@@ -12,9 +14,11 @@ import { isPausedState } from '../../swarm/rules/update-states.ts'
 import { isJob, type Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatServiceCommand } from '../changes/docker-command.ts'
+import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import { replaceReferenceRemedy } from './remedies-for-service.ts'
 import {
   FIX_THE_CAUSE,
+  listReturnSteps,
   manualRemedy,
   operationRemedy,
   type Proposal,
@@ -49,7 +53,7 @@ export function remediesForEndedTask(task: Task, service: Service, cluster: Clus
       ...(hasFailed(task) ? remediesForFailure(task, service, cluster) : []),
       update('Remove the limit', '--restart-max-attempts', '0'),
     ]
-  if (task.state === 'failed' || task.state === 'rejected') {
+  if (hasFailed(task) && toFailureFacts(task).lostWith === null) {
     const remedies = [...listFixes(task, service, cluster), ...offerLogs(task, service, cluster)]
     // The swarm refuses a forced update of a service with a removed secret or config.
     if (findReferenceInError(task.error, service) !== null) return remedies
@@ -59,6 +63,7 @@ export function remediesForEndedTask(task: Task, service: Service, cluster: Clus
     const { maxAttempts, windowMs } = service.settings.restart
     const countsForEver = restartCondition !== 'none' && maxAttempts > 0 && windowMs === 0 && !isJob(service)
     return [
+      ...listNodeSteps(task, service, cluster),
       restart('To run it again, force an update'),
       ...(countsForEver
         ? [update('Or start it, and let restarts count only for an hour', '--restart-window', '1h')]
@@ -73,6 +78,13 @@ export function remediesForEndedTask(task: Task, service: Service, cluster: Clus
       ? []
       : [manualRemedy('other', `If it is meant to end, label it ${KEEPS_RUNNING_LABEL}=false`)]),
   ]
+}
+
+/** A new task needs the node of the old one, if no other node accepts it, or if its data is there. */
+function listNodeSteps({ nodeId }: Task, service: Service, cluster: Cluster): readonly Proposal[] {
+  const node = cluster.nodeById.get(nodeId)
+  const isNeeded = service.mounts.some(isPersistent) || checkOtherNodes(service, new Set([nodeId]), cluster) !== 'open'
+  return node !== undefined && isNeeded ? listReturnSteps(node, cluster) : []
 }
 
 /** For a service that Swarm does not restart after an exit with 0. */

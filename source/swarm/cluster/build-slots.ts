@@ -42,12 +42,16 @@ function createReplicatedSlots(
   replicas: number,
 ): readonly Slot[] {
   const slots = createNumberedSlots(owner, tasks, lookup)
-  let missing = replicas - slots.filter(slot => slot.liveTask !== null).length
-  const explained = slots.map(slot => {
-    const isMissing = slot.liveTask === null && slot.tasks[0]?.desired !== 'remove' && missing > 0
-    if (isMissing) missing--
-    return isMissing ? explainEndedSlot(owner, slot, lookup) : slot
-  })
+  const lacking = Math.max(0, replicas - slots.filter(slot => slot.liveTask !== null).length)
+  // A slot that was scaled away keeps its old crashes, so the slots with the latest changes are the missing ones.
+  const ended = new Set(
+    slots
+      .filter(({ liveTask, tasks }) => liveTask === null && tasks[0]?.desired !== 'remove')
+      .sort((one, other) => (other.tasks[0]?.updatedAt ?? 0) - (one.tasks[0]?.updatedAt ?? 0))
+      .slice(0, lacking),
+  )
+  const explained = slots.map(slot => (ended.has(slot) ? explainEndedSlot(owner, slot, lookup) : slot))
+  const missing = lacking - ended.size
   if (missing <= 0) return explained
   const used = new Set(slots.map(slot => slot.number))
   const empty: Slot[] = []

@@ -124,16 +124,19 @@ function findDatedTogether(
 }
 
 /**
- * Whether the time of a completed run may be that of a later start of its engine, which dates its ended tasks again. The
- * engine registers its node then, so an older node proves the time. A task that Swarm restarts is dated by its successor.
- * `node`: `undefined` if it was removed.
+ * Whether the time of a completed run may be that of a later start of its engine, which dates its ended tasks again.
+ * A task that Swarm restarts is dated by its successor.
  */
 export function isCompletionTimeUnknown(task: Task, node: Node | undefined): boolean {
   const { state, desired, template, seen, createdAt, stateAt } = task
   const isLastRun = state === 'complete' && (desired === 'complete' || !template.isAlwaysRestarted)
   if (!isLastRun || seen.earlier !== null || stateAt - createdAt <= SHORT_LIFE_MS) return false
-  return node === undefined || node.updatedAt >= stateAt - SHORT_LIFE_MS
+  return mayHaveRestartedAt(stateAt, node)
 }
+
+/** An engine registers its node when it starts, so an older node rules that out. `node`: `undefined` if it was removed. */
+export const mayHaveRestartedAt = (at: number, node: Node | undefined): boolean =>
+  node === undefined || node.updatedAt >= at - SHORT_LIFE_MS
 
 const findFirstState = (seen: SeenState): SeenState => (seen.earlier === null ? seen : findFirstState(seen.earlier))
 

@@ -1,4 +1,5 @@
 import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
+import { DEFAULT_HEARTBEAT_TIMEOUT_MS } from '../rules/heartbeat.ts'
 import { decideActivity, type TaskActivity } from '../rules/task-activity.ts'
 import { isLive, isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
 import { listSeenStates, type SeenState } from '../snapshot/seen-state.ts'
@@ -13,7 +14,6 @@ import {
   findStartPermit,
   findStop,
   findSuccessor,
-  MISSED_HEARTBEATS_MS,
   type Surroundings,
   type TaskEnding,
   type TaskInSlot,
@@ -27,6 +27,8 @@ export type ObservedTask = {
   readonly removedAt: number | null
   /** When Swarm lost contact with the task's node, or 0 if the time is unknown. `null` if no loss was seen. */
   readonly nodeLostAt: number | null
+  /** How long Swarm takes to notice a loss of that node. Left out: the time for the default heartbeat. */
+  readonly noticeMs?: number | undefined
 }
 
 /** What a task did from its creation to its end. Each time is seen, bounded by other facts, or unknown. */
@@ -121,7 +123,7 @@ const MIN_LATER_TASKS = 10
 
 function findLife(observed: ObservedTask, inSlot: TaskInSlot): OwnLife {
   const { task, removedAt } = observed
-  const ending = widenLateStop(inSlot, findEnding(inSlot))
+  const ending = widenLateStop(inSlot, findEnding(inSlot, observed.noticeMs))
   const start = findStart(inSlot, ending)
   const lostAt = findLoss(observed, inSlot, ending)
   const lastAt = lostAt === null ? ending?.latest : findEndOfLoss(inSlot)
@@ -182,15 +184,15 @@ function toPhases(steps: readonly Step[], createdAt: number, endsAt: number): re
 }
 
 /** When a task was lost with its node: before Swarm noticed it, but not before the task's last report. */
-function findLoss({ nodeLostAt }: ObservedTask, inSlot: TaskInSlot, ending: TaskEnding | null): number | null {
-  const { task } = inSlot
+function findLoss(observed: ObservedTask, inSlot: TaskInSlot, ending: TaskEnding | null): number | null {
+  const { task, nodeLostAt, noticeMs = DEFAULT_HEARTBEAT_TIMEOUT_MS } = observed
   const inferredAt = inferLossFromNode(inSlot) ?? (ending?.isLost ? ending.latest : null)
   if (nodeLostAt === null && inferredAt === null) return null
   const last = isTerminal(task.state) ? task.seen.earlier : task.seen
   const reportedAt = last === null ? task.createdAt : dateState(inSlot, last).latest
   const requestedAt = isLive(task.desired) ? null : findShutdownRequest(inSlot)
   const noticedAt = Math.min(nodeLostAt || NEVER, inferredAt ?? NEVER, requestedAt ?? NEVER)
-  return noticedAt === NEVER ? reportedAt : Math.max(reportedAt, noticedAt - MISSED_HEARTBEATS_MS)
+  return noticedAt === NEVER ? reportedAt : Math.max(reportedAt, noticedAt - noticeMs)
 }
 
 /**
@@ -203,10 +205,11 @@ function inferLossFromNode(inSlot: TaskInSlot): number | null {
   return lost.length === 0 ? null : lost.reduce((first, { stateAt }) => Math.min(first, stateAt), NEVER)
 }
 
-/** Makes the time of a global task's stop unknown if the node reported it with older ends. No successor dates it. */
+/** Makes the time of a stop unknown if the node reported it with older ends. No successor dates a global task or a last one. */
 function widenLateStop(inSlot: TaskInSlot, ending: TaskEnding | null): TaskEnding | null {
   const { task, service } = inSlot
-  if (ending === null || !isExact(ending) || task.state !== 'shutdown' || service.mode.kind !== 'global') return ending
+  if (ending === null || !isExact(ending) || task.state !== 'shutdown') return ending
+  if (service.mode.kind !== 'global' && findSuccessor(inSlot) !== null) return ending
   const isLate = listReportedLate(inSlot).some(({ state }) => isTerminal(state))
   return isLate ? { ...ending, earliest: task.createdAt } : ending
 }

@@ -3,6 +3,7 @@
 import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
 import type { Groups } from '../../basics/sorted-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
+import { DEFAULT_HEARTBEAT_TIMEOUT_MS } from '../rules/heartbeat.ts'
 import { isTerminal, stateRank } from '../rules/task-states.ts'
 import { listSeenStates, type SeenState } from '../snapshot/seen-state.ts'
 import type { Service } from '../snapshot/service.ts'
@@ -59,15 +60,15 @@ export const toTaskInSlot = (
 /** `isLost`: the task ended while its node did not report, so the time is that at which Swarm gave the task up. */
 export type TaskEnding = Bounds & { readonly isLost: boolean }
 
-/** When a task ended; `null` if it has not. */
-export function findEnding(inSlot: TaskInSlot): TaskEnding | null {
+/** When a task ended; `null` if it has not. `noticeMs`, as in `ObservedTask`, affects only the earliest time. */
+export function findEnding(inSlot: TaskInSlot, noticeMs = DEFAULT_HEARTBEAT_TIMEOUT_MS): TaskEnding | null {
   const { task } = inSlot
   if (!isTerminal(task.state)) return null
   const requestedAt = findShutdownRequest(inSlot)
   // The managers keep the time of the last report.
   if (task.state === 'orphaned') return { ...exactly(requestedAt ?? task.seen.storedAt), isLost: true }
   const reported = dateState(inSlot, task.seen)
-  const late = requestedAt === null ? null : boundLateReport(inSlot, reported, requestedAt)
+  const late = requestedAt === null ? null : boundLateReport(inSlot, reported, requestedAt, noticeMs)
   return late ?? { earliest: findLastSignOfLife(inSlot, reported), latest: reported.latest, isLost: false }
 }
 
@@ -75,7 +76,12 @@ export function findEnding(inSlot: TaskInSlot): TaskEnding | null {
  * A node reports an end late when it returns, and dates it again when it finds the container gone. Returns `null` if the
  * reported time is possible.
  */
-function boundLateReport(inSlot: TaskInSlot, reported: Bounds, requestedAt: number): TaskEnding | null {
+function boundLateReport(
+  inSlot: TaskInSlot,
+  reported: Bounds,
+  requestedAt: number,
+  noticeMs: number,
+): TaskEnding | null {
   const { task, service } = inSlot
   const successor = findSuccessor(inSlot)
   const isRestarted = isSameProgram(task, successor)
@@ -90,7 +96,7 @@ function boundLateReport(inSlot: TaskInSlot, reported: Bounds, requestedAt: numb
     if (isEarly && isRequestKnown) return { earliest: storedAt, latest: storedAt, isLost: false }
     if (earlier !== null || reported.latest <= deadline) return null
     // The task was stopped in time, or it was lost with an engine that stopped in order.
-    const lostAt = Math.min(requestedAt, successor?.createdAt ?? requestedAt) - MISSED_HEARTBEATS_MS
+    const lostAt = Math.min(requestedAt, successor?.createdAt ?? requestedAt) - noticeMs
     return { earliest: isRequestKnown ? lostAt : task.createdAt, latest: deadline, isLost: false }
   }
   if (reported.earliest <= requestedAt + SLACK_MS) {
@@ -117,6 +123,10 @@ export function mayHaveOutlastedSuccessor(inSlot: TaskInSlot, reportedAt: number
   const limit = maxAttempts > 0 ? maxAttempts + 1 : historyLimit
   return limit >= 0 && slot.length >= limit && (index === 0 || slot.some(({ createdAt }) => createdAt > reportedAt))
 }
+
+/** Swarm changes a task when it creates its successor. Only the managers' times count, because a node's clock can be wrong. */
+export const isTooLateForSuccessor = (task: Task, later: Task): boolean =>
+  task.desired !== 'running' && later.createdAt - task.updatedAt > SLACK_MS
 
 /** The time of an unwatched end may be that of an engine's start. Swarm keeps no trace of how long the engine was off. */
 function findLastSignOfLife(inSlot: TaskInSlot, reported: Bounds): number {
@@ -340,14 +350,14 @@ function usualStartMs({ template: { healthCheck }, state }: Task): number {
   return USUAL_START_MS + (state === 'complete' ? longestHealthCheckMs(healthCheck) : healthCheck.intervalMs || 30_000)
 }
 
-const findRunning = ({ seen }: Task): SeenState | null =>
+export const findRunning = ({ seen }: Task): SeenState | null =>
   seen.state === 'running' ? seen : (listSeenStates(seen).find(({ state }) => state === 'running') ?? null)
 
 /** A failed task keeps the message of its last state. */
 export const mayHaveRun = (task: Task): boolean =>
   task.containerId !== '' && !hasFailedToStart(task) && task.message !== 'starting'
 
-function hasCertainlyRun(task: Task): boolean {
+export function hasCertainlyRun(task: Task): boolean {
   if (findRunning(task) !== null) return true
   if (stateRank(task.state) < stateRank('running') || !mayHaveRun(task)) return false
   return task.state === 'complete' ? task.template.healthCheck === null : task.message === 'started'
@@ -367,11 +377,6 @@ const isDatedTogether = ({ task, tasksByNode, tasksOfService }: TaskInSlot): boo
 const NO_LIMIT = -1
 const NO_TASKS: readonly Task[] = []
 
-/**
- * Swarm marks a node as down after three missed heartbeats, 5 s apart, and replaces its tasks at once.
- * Source: moby/swarmkit manager/dispatcher/dispatcher.go (DefaultHeartBeatPeriod, defaultGracePeriodMultiplier)
- */
-export const MISSED_HEARTBEATS_MS = 15_000
 /**
  * After this time Swarm stops waiting for the old task, and starts the new one.
  * Source: moby/swarmkit manager/orchestrator/restart/restart.go (defaultOldTaskTimeout)

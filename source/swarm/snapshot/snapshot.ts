@@ -7,11 +7,13 @@ import type { ApiService } from '../api/service.ts'
 import { COPY_LABEL, SCENARIO_ID_LABEL } from '../api/simulation.ts'
 import type { ApiTask } from '../api/task.ts'
 import type { ClusterVolume } from '../rules/cluster-volumes.ts'
+import { DEFAULT_HEARTBEAT_MS } from '../rules/heartbeat.ts'
 import { DEFAULT_HISTORY_LIMIT } from '../rules/history-limit.ts'
 import { holdsResources } from '../rules/task-states.ts'
 import { type Node, readNode } from './node.ts'
 import { asCount, asList, asNumber, asObject, asText, asTexts } from './read-field.ts'
 import { readService, type Service } from './service.ts'
+import { readHeartbeatMs } from './swarm-settings.ts'
 import { followTask, readTask, type Task } from './task.ts'
 import { readClusterVolume } from './volume.ts'
 
@@ -23,8 +25,13 @@ export type Snapshot = {
    */
   readonly takenAt: number
   readonly clusterId: string
-  /** `historyLimit`: the number of tasks that each slot keeps; negative for all. */
-  readonly swarm: { readonly version: number; readonly historyLimit: number; readonly isAutolocked: boolean }
+  readonly swarm: {
+    readonly version: number
+    /** The number of tasks that each slot keeps; negative for all. */
+    readonly historyLimit: number
+    readonly heartbeatMs: number
+    readonly isAutolocked: boolean
+  }
   /** The swarm's own object as `docker info` has it, without the join tokens. */
   readonly apiCluster: object
   readonly engineVersion: string
@@ -94,6 +101,7 @@ export function* readSnapshotInSteps(
         asObject(asObject(cluster.Spec).Orchestration).TaskHistoryRetentionLimit,
         DEFAULT_HISTORY_LIMIT,
       ),
+      heartbeatMs: readHeartbeatMs(cluster.Spec) || DEFAULT_HEARTBEAT_MS,
       isAutolocked: asObject(asObject(cluster.Spec).EncryptionConfig).AutoLockManagers === true,
     },
     apiCluster: cluster,

@@ -69,7 +69,7 @@ export function readSwarmSettings(answer: unknown): SwarmSettings | null {
       keptSnapshots: asCount(raft.KeepOldSnapshots),
       entriesForSlowFollowers: asCount(raft.LogEntriesForSlowFollowers),
     },
-    heartbeatMs: asCount(asObject(spec.Dispatcher).HeartbeatPeriod) / MILLISECOND_NS,
+    heartbeatMs: readHeartbeatMs(spec),
     isAutolocked: asObject(spec.EncryptionConfig).AutoLockManagers === true,
     certificates: {
       roots: readRootCertificates(asText(asObject(swarm.TLSInfo).TrustRoot)),
@@ -118,3 +118,7 @@ function parseRoot(pem: string): RootCertificate {
     return null
   }
 }
+
+/** 0 if the spec has none. */
+export const readHeartbeatMs = (spec: ApiSwarm['Spec']): number =>
+  asCount(asObject(asObject(spec).Dispatcher).HeartbeatPeriod) / MILLISECOND_NS

@@ -12,7 +12,9 @@ function listOutages({ nodes, services, tasks }: ApiReading): readonly string[] 
   const running = tasks.filter(task => task.Status?.State === 'running' && !down.some(({ ID }) => ID === task.NodeID))
   return [
     ...down.flatMap(node => (node.Spec?.Availability === 'active' ? `node ${node.Description?.Hostname}` : [])),
-    ...services.flatMap(({ ID, Spec }) => (running.some(task => task.ServiceID === ID) ? [] : `service ${Spec?.Name}`)),
+    ...services
+      .filter(({ Spec }) => Spec?.Mode?.Replicated?.Replicas !== 0)
+      .flatMap(({ ID, Spec }) => (running.some(task => task.ServiceID === ID) ? [] : `service ${Spec?.Name}`)),
   ]
 }
 

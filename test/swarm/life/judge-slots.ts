@@ -13,11 +13,11 @@ import { collectTrueTimes, type TrueTimes } from './true-times.ts'
 /** Readings are a second apart, so are the cells, and a failure takes a cell of its own. */
 export const TOLERANCE_S = 3
 /** Swarm notices a lost node after up to three heartbeats and their jitter. A shorter outage leaves no trace. */
-export const HEARTBEATS_S = 20
+export const measureHeartbeatsS = ({ heartbeatS }: Played): number => 3 * heartbeatS + 5
 /** A leader that has lost its majority answers for this long, and can mark no node as down. */
 export const STALE_LEADER_S = 20
-/** A new leader waits this long for each node, and keeps no trace of the time before it led. */
-export const NEW_LEADER_S = 35
+/** A new leader waits six heartbeats for each node, and keeps no trace of the time before it led. */
+export const measureNewLeaderS = ({ heartbeatS }: Played): number => 6 * heartbeatS + 5
 /** The manual says that a start which Swarm has overwritten is unknown for this long, and then shown as running. */
 const USUAL_START_S = 15
 /** Docker's default, which all services of the histories have. */
@@ -35,6 +35,7 @@ type Cell = {
 /** The judge of one dashboard. `isWrong` has the rules, and each exception is something that Swarm can't know. */
 function createJudge(played: Played, listed: readonly Task[], hasWatched: boolean) {
   const { seconds, successors, now } = played
+  const [heartbeatsS, newLeaderS] = [measureHeartbeatsS(played), measureNewLeaderS(played)]
   const readAt = hasWatched ? [...seconds].flatMap(([at, { isAnswered }]) => (isAnswered ? at : [])) : [now]
   const findTimes = collectTrueTimes(played, readAt)
   const between = (from: number, to: number) =>
@@ -53,8 +54,9 @@ function createJudge(played: Played, listed: readonly Task[], hasWatched: boolea
     if (isUnseen && isShiftedByHiddenClock(cell)) return false
     if (moment === 'unknown' && isStoppedAtStart(cell)) return false
     if (moment === 'unknown' && !hasWatched) return !(isStartUnknown(cell) || isEndUnknown(cell))
+    if (moment === 'lost' && isStoppedAfterReturn(cell)) return false
     if (moment === 'unknown' || moment === 'lost') {
-      const around = between(at - TOLERANCE_S, at + (moment === 'lost' ? HEARTBEATS_S : TOLERANCE_S))
+      const around = between(at - TOLERANCE_S, at + (moment === 'lost' ? heartbeatsS : TOLERANCE_S))
       return hasWatched && !around.some(second => isSilent(cell)(second) || !second.isAnswered)
     }
     if (moment === 'failed') {
@@ -71,8 +73,20 @@ function createJudge(played: Played, listed: readonly Task[], hasWatched: boolea
     const runsOn = (second: Second, index: number, all: readonly Second[]) =>
       tasks.some(({ id }) => second.runningTasks.has(id) && all[index + 1]?.runningTasks.has(id) !== false)
     const isUnreported = near(cell).some(second => isSilent(cell)(second) || second.isManagerCut)
-    return near(cell).every(runsOn) && !(hasWatched && isUnreported)
+    return near(cell).every(runsOn) && !(hasWatched && isUnreported) && !isLostWhileStopping(cell)
   }
+
+  /** A lost task that nothing replaces stays lost until its node has returned and stopped it. */
+  const isStoppedAfterReturn = (cell: Cell): boolean =>
+    !successors.has(cell.life.task.id) && between(cell.at - STOP_GRACE_S - TOLERANCE_S, cell.at).some(isSilent(cell))
+
+  /** A node fails while it stops a task for an update. The request then looks like one for the loss of that node. */
+  const isLostWhileStopping = ({ at, tasks }: Cell): boolean =>
+    tasks.some(({ id, nodeId }) => {
+      const requestedAt = Math.floor(findTimes(id).shutdownRequestedAt)
+      const silentIndex = between(requestedAt, requestedAt + STOP_GRACE_S).findIndex(({ silent }) => silent.has(nodeId))
+      return silentIndex > 0 && at >= requestedAt && at <= requestedAt + silentIndex
+    })
 
   /** A task was started and told to stop between two readings. That overwrites the time of the start. */
   function isStoppedAtStart({ at, life }: Cell): boolean {
@@ -103,7 +117,7 @@ function createJudge(played: Played, listed: readonly Task[], hasWatched: boolea
     if (clockS !== 0 || between(cell.at - TOLERANCE_S, Math.ceil(reportStoredAt)).some(isSilent(cell))) return true
     const overlaps = (next: TrueTimes) => next.createdAt > createdAt && next.permittedAt < shutdownRequestedAt
     const hidesRequest = (next: TrueTimes) =>
-      overlaps(next) && !next.wasStartRead && cell.at >= next.createdAt - HEARTBEATS_S
+      overlaps(next) && !next.wasStartRead && cell.at >= next.createdAt - heartbeatsS
     // After a short drain, the next task of a global service appears as this one ends, like after a restart of the engine.
     const looksLikeRestart = (next: TrueTimes) =>
       cell.life.task.slot === 0 &&
@@ -113,12 +127,12 @@ function createJudge(played: Played, listed: readonly Task[], hasWatched: boolea
   }
 
   function isUnnoticedLoss(cell: Cell): boolean {
-    const before = between(cell.at - HEARTBEATS_S - (near(cell).some(lacksLeader) ? STALE_LEADER_S : 0), cell.at)
+    const before = between(cell.at - heartbeatsS - (near(cell).some(lacksLeader) ? STALE_LEADER_S : 0), cell.at)
     return before.some(second => second.runningTasks.has(cell.life.task.id)) && before.some(isSilent(cell))
   }
 
   const isLossWithoutLeader = (cell: Cell) =>
-    near(cell).some(isSilent(cell)) && between(cell.at - NEW_LEADER_S - HEARTBEATS_S, cell.at).some(lacksLeader)
+    near(cell).some(isSilent(cell)) && between(cell.at - newLeaderS - heartbeatsS, cell.at).some(lacksLeader)
 
   /** Swarm deletes the tasks of a slot in any order. Without the next task, nothing bounds an end that was reported late. */
   function isUnboundedEnd(cell: Cell): boolean {

@@ -4,7 +4,8 @@ import { createVisibilityTracker } from '../../../source/dashboard/features/hist
 import { formatReport } from '../../../source/report/format-report.ts'
 import { createFactGatherer } from '../../../source/report/gather-facts.ts'
 import { EPOCH_MS } from '../../helpers/simulated-swarm.ts'
-import { HEARTBEATS_S, NEW_LEADER_S, STALE_LEADER_S, TOLERANCE_S } from './judge-slots.ts'
+import { compareRecoveries } from './judge-past.ts'
+import { measureHeartbeatsS, measureNewLeaderS, STALE_LEADER_S, TOLERANCE_S } from './judge-slots.ts'
 import { type Played, record, type Second } from './play-history.ts'
 
 /** Compares the check mark of a dashboard, and the report of its recording, with what really happened. */
@@ -19,18 +20,19 @@ function listRealOutages({ seconds }: Played, service: string): readonly { from:
 /** Describes each all-clear during an outage, and each outage that the report misses, repeats, misdates or invents. */
 export async function compareSummaries(played: Played, counts: Record<string, number>): Promise<readonly string[]> {
   const { seconds } = played
+  const [heartbeatsS, newLeaderS] = [measureHeartbeatsS(played), measureNewLeaderS(played)]
+  /** A node dies at any moment between two heartbeats. */
+  const earlyS = 2 * TOLERANCE_S + played.heartbeatS - 5
   const between = (from: number, to: number) => [...seconds].flatMap(([at, one]) => (at >= from && at <= to ? one : []))
   const isBlind = (second: Second) => !second.isAnswered || !second.hasLeader
   const hasSilentNode = (second: Second) => second.silent.size > 0
   /** A node that returns before Swarm misses it leaves no trace of when it left. */
   const hasQuickReturn = (at: number) =>
-    [...(seconds.get(at)?.silent ?? [])].some(id =>
-      between(at, at + HEARTBEATS_S).some(({ silent }) => !silent.has(id)),
-    )
+    [...(seconds.get(at)?.silent ?? [])].some(id => between(at, at + heartbeatsS).some(({ silent }) => !silent.has(id)))
   /** How much later than its start Swarm can show an outage. */
   const measureDelay = (at: number) => {
-    if (between(at - TOLERANCE_S, at + HEARTBEATS_S).some(isBlind)) return STALE_LEADER_S + NEW_LEADER_S
-    return between(at - 1, at + 1).some(hasSilentNode) ? HEARTBEATS_S + TOLERANCE_S : TOLERANCE_S
+    if (between(at - TOLERANCE_S, at + heartbeatsS).some(isBlind)) return STALE_LEADER_S + newLeaderS
+    return between(at - 1, at + 1).some(hasSilentNode) ? heartbeatsS + TOLERANCE_S : TOLERANCE_S
   }
   const [visibility, lines] = [createVisibilityTracker(), await record(played)]
   for (const line of lines) visibility.add(line, line.at)
@@ -54,9 +56,11 @@ export async function compareSummaries(played: Played, counts: Record<string, nu
         isMinimum,
       }))
     const isServing = (second: Second) => second.serving.has(name)
-    const invented = listed.filter(({ from, to }) => {
-      const isLong = to - from > HEARTBEATS_S + TOLERANCE_S
-      const judged = isLong ? between(from + HEARTBEATS_S, to - TOLERANCE_S) : between(from, to)
+    const invented = listed.filter(({ from, to, isMinimum }) => {
+      // An outage that began in a gap can end with the first reading after it.
+      if (isMinimum && to - from <= TOLERANCE_S && !between(from - TOLERANCE_S, from).every(isServing)) return false
+      const isLong = to - from > heartbeatsS + TOLERANCE_S
+      const judged = isLong ? between(from + heartbeatsS, to - TOLERANCE_S) : between(from, to)
       // A recovery that no reading has shown does not split an outage, if the service is down before and after it.
       const isDownAtBothEnds = [from, to].every(at => !between(at - TOLERANCE_S, at + TOLERANCE_S).every(isServing))
       return judged.every(isServing) && !(isDownAtBothEnds && !judged.some(({ isAnswered }) => isAnswered))
@@ -70,6 +74,12 @@ export async function compareSummaries(played: Played, counts: Record<string, nu
       const lastUpAt = [...seconds].findLast(([other, { up }]) => other <= at && up.has(name))?.[0] ?? at
       return measureDelay(lastUpAt + 1)
     }
+    /** The jitter of the heartbeats can shorten the time until Swarm gives a task up from 10 s to 8 s. */
+    const wasNoticedEarly = (at: number) =>
+      [...played.versions.values()].flat().some(({ serviceName, desiredState, nodeId, updatedAt }) => {
+        const isSoon = updatedAt / 1000 > at + 7 && updatedAt / 1000 < at + 9
+        return isSoon && serviceName === name && desiredState === 'shutdown' && seconds.get(at + 1)?.silent.has(nodeId)
+      })
     const wrong = listRealOutages(played, name).filter(real => {
       const found = listed.filter(({ from, to }) => from < real.to && to > real.from + TOLERANCE_S)
       const blindS = between(real.from - TOLERANCE_S, real.to).filter(isBlind).length
@@ -83,10 +93,11 @@ export async function compareSummaries(played: Played, counts: Record<string, nu
       const recovery = between(from + 2 * TOLERANCE_S, lastServedAt).filter(isServing)
       const isUnseenRecovery = recovery.length > 0 && !recovery.some(({ isAnswered }) => isAnswered)
       if (found.length === 1 && isUnseenRecovery) return recovery.length > omittedS + TOLERANCE_S
-      const beganUnseen = between(real.from, real.from + HEARTBEATS_S).every(({ isAnswered }) => !isAnswered)
+      const beganUnseen = between(real.from, real.from + heartbeatsS).every(({ isAnswered }) => !isAnswered)
       if (beganUnseen && from > real.from + 2 * TOLERANCE_S && !isMinimum) return true
       const lateS = blindS > 0 || hasQuickReturn(real.from) ? blindS + measureDelay(real.from) : 2 * TOLERANCE_S
-      return found.length !== 1 || !(from >= lastServedAt - 2 * TOLERANCE_S && from <= real.from + lateS)
+      const isEarly = from < lastServedAt - earlyS - Number(wasNoticedEarly(lastServedAt))
+      return found.length !== 1 || isEarly || from > real.from + lateS
     })
     return [
       ...falseAllClear.slice(0, 1).map(([at]) => `${name} is down, but all is clear in second ${at}`),
@@ -96,7 +107,8 @@ export async function compareSummaries(played: Played, counts: Record<string, nu
       ),
     ]
   })
-  return [...ofServices, ...compareDataGaps(played, formatReport(facts, 'utc'))]
+  const report = formatReport(facts, 'utc')
+  return [...ofServices, ...compareDataGaps(played, report), ...compareRecoveries(played, report, counts)]
 }
 
 /** Describes each time of over 30 s without a reading that the problems of the report lack, split or cut. */

@@ -8,6 +8,10 @@ import { observeStep, type StepObservation } from '../../../source/dashboard/fea
 import { HEADLESS_LOGIC } from '../../../source/dashboard/headless.ts'
 import { drawNoProblems } from '../../../source/dashboard/screens/overview/problems-panel.tsx'
 import { listProblems } from '../../../source/dashboard/screens/problems/problem-list.ts'
+import { problemsOf } from '../../../source/dashboard/screens/problems/problems.ts'
+import { findSlotContext } from '../../../source/dashboard/screens/slot/slot-context.ts'
+import { findOwnUpdateFailure, findTroubledTask } from '../../../source/dashboard/screens/slot/troubled-task.ts'
+import type { State } from '../../../source/dashboard/state/state.ts'
 import type { RecordedLine } from '../../../source/recording/line.ts'
 import { hasSession } from '../../../source/simulator/agent/reports.ts'
 import { canCommit, findLeader } from '../../../source/simulator/raft.ts'
@@ -18,7 +22,14 @@ import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { hasFailed } from '../../../source/swarm/life/outcome.ts'
 import { textOfRow } from '../../../source/text/row.ts'
-import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec, setHistoryLimit } from '../../helpers/simulated-swarm.ts'
+import {
+  driveSwarm,
+  EPOCH_MS,
+  emptyScenario,
+  serviceSpec,
+  setHeartbeat,
+  setHistoryLimit,
+} from '../../helpers/simulated-swarm.ts'
 import { RemoteApp, type WatcherFault } from './remote-app.ts'
 
 /** Plays random histories in the simulator, and keeps what really happened beside what a dashboard and `watch` saw. */
@@ -64,6 +75,12 @@ const changes = fc.oneof(
   fc.record({ kind: fc.constant('update' as const), service, image: fc.constantFrom(...Object.keys(IMAGES)) }),
   fc.record({ kind: fc.constant('scale' as const), replicas: fc.integer({ min: 1, max: 4 }) }),
   fc.record({ kind: fc.constant('prune' as const), machine }),
+  fc.record({
+    kind: fc.constant('scale to 0' as const),
+    service: fc.constantFrom('web', 'db', 'db'),
+    seconds: fc.constantFrom(5, 40),
+  }),
+  fc.record({ kind: fc.constant('all off' as const), seconds: fc.constantFrom(20, 120, 300) }),
   {
     weight: 3,
     arbitrary: fc.record({
@@ -151,10 +168,25 @@ export const healthyHistories = fc.record({
     .map(parts => parts.flat()),
 })
 
+/** A service that starts slowly crashes, runs again, and is scaled to 0 and back. Quick starts show no cause. */
+export const slowRestarts = fc.record({
+  seed: fc.nat(1000),
+  clockS: fc.constantFrom(0, -420, 7200),
+  steps: fc.tuple(fc.constantFrom(1, 3), fc.constantFrom(10, 80)).map(([replicas, pauseS]) => [
+    { change: { kind: 'create', service: 'shop', image: 'warm:1', replicas }, pauseS: 110 },
+    { change: { kind: 'crash', service: 'shop' }, pauseS: 120 },
+    { change: { kind: 'scale', service: 'shop', replicas: 0 }, pauseS },
+    { change: { kind: 'scale', service: 'shop', replicas }, pauseS: 45 },
+  ]),
+})
+
 export const histories = fc.record({
   seed: fc.nat(1000),
   clockS: fc.constantFrom(0, 0, -420, -42, 30, 7200),
   loginS,
+  heartbeatS: fc.constantFrom(5, 5, 5, 20),
+  /** The restart policy of db, whose only task has no other node. */
+  dbRestart: fc.constantFrom(undefined, undefined, { MaxAttempts: 1 }, { MaxAttempts: 2 }, { Condition: 'none' }),
   steps: fc.array(
     fc.record({
       change: changes,
@@ -172,9 +204,11 @@ export type History = ValueOf<typeof histories> | ValueOf<typeof healthyHistorie
 /** One second of the simulator. Slots are named `web 1`, or by the ID of the node for a global service. */
 export type Second = {
   readonly running: ReadonlySet<string>
-  /** The services with a running container, and those with one that Swarm wants and can reach. */
+  /** The services with a running container or scaled to 0, and those with one that Swarm wants and can reach. */
   readonly up: ReadonlySet<string>
   readonly serving: ReadonlySet<string>
+  /** The IDs of the tasks with a running container, and of those among them that Swarm follows. */
+  readonly runningContainers: ReadonlySet<string>
   readonly runningTasks: ReadonlySet<string>
   readonly failedTasks: ReadonlySet<string>
   readonly listedTasks: ReadonlySet<string>
@@ -188,15 +222,43 @@ export type Second = {
   readonly isManagerCut: boolean
   /** The dashboard shows that all is well. */
   readonly isAllClear: boolean
+  /** What its problems say about the slots that are down. */
+  readonly blames: readonly Blame[]
 }
 
-const slotOf = ({ serviceName, slot, nodeId }: StoredTask) => `${serviceName} ${slot || nodeId}`
+/** `since`: when a slot that Swarm does not restart went down, in seconds. */
+type Blame = { readonly slot: string; readonly taskId: string | undefined; readonly since: number | undefined }
+
+/** A stopped update has a cause of its own, which may be older than the outage. */
+function listBlames(state: State): readonly Blame[] {
+  const cluster = state.swarm.reading?.cluster
+  return [...problemsOf(state)].flatMap(([id, { slots }]) => {
+    const entry = cluster?.serviceById.get(id)
+    if (entry === undefined) return []
+    return slots.flatMap(slot => {
+      const { downReason, key } = slot
+      const context = findSlotContext(state, slot, entry, cluster)
+      const task = findTroubledTask(context)
+      if (downReason === null || (task !== null && task === findOwnUpdateFailure(context))) return []
+      const since = downReason.kind === 'ended' ? (downReason.since - EPOCH_MS) / 1000 : undefined
+      return { slot: `${entry.service.name} ${key}`, taskId: task?.id, since }
+    })
+  })
+}
+
+export const slotOf = ({ serviceName, slot, nodeId }: StoredTask) => `${serviceName} ${slot || nodeId}`
 
 /** Settings under which Swarm keeps few traces of a task. Left out: Swarm's defaults. */
 export const briefTraces = fc.record({
   historyLimit: fc.constantFrom(0, 1, 1, 2, 5),
   restart: fc.constantFrom({ Delay: 0 }, { Delay: 0 }, { Delay: 1e9 }, { Condition: 'on-failure' }, {}),
 })
+
+/** With a short history, Swarm deletes the only task that shows a reboot which it has not noticed. */
+export const dropUnnoticedReboots = (history: History, { historyLimit }: Traces): History =>
+  historyLimit > 2
+    ? history
+    : { ...history, heartbeatS: 5, steps: history.steps.filter(({ change }) => change.kind !== 'all off') }
 
 type Traces = Partial<ValueOf<typeof briefTraces>>
 
@@ -222,7 +284,8 @@ function collectAlerts({ app }: RemoteApp): Alert[] {
   return alerts
 }
 
-export function play({ seed, clockS, loginS = null, steps }: History, { historyLimit, restart }: Traces = {}) {
+export function play(history: History, { historyLimit, restart }: Traces = {}) {
+  const { seed, clockS, loginS = null, heartbeatS = 5, dbRestart, steps } = history
   const scenario = emptyScenario({ images: { ...IMAGES, ...SLOW_IMAGES } })
   const machines = scenario.machines.map(one =>
     one.name === 'node4' ? { ...one, health: { clockOffsetMs: clockS * 1000 } } : one,
@@ -236,7 +299,11 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
   const { world } = simulator
   const swarm = driveSwarm(simulator)
   if (historyLimit !== undefined) setHistoryLimit(swarm, historyLimit)
-  for (const spec of SERVICES) swarm.create({ ...spec, TaskTemplate: { RestartPolicy: restart, ...spec.TaskTemplate } })
+  if (heartbeatS !== 5) setHeartbeat(swarm, heartbeatS)
+  for (const spec of SERVICES) {
+    const RestartPolicy = spec.Name === 'db' && dbRestart ? { ...restart, ...dbRestart } : restart
+    swarm.create({ ...spec, TaskTemplate: { RestartPolicy, ...spec.TaskTemplate } })
+  }
   const observations: StepObservation[] = []
   const route = { machines: MANAGERS, loginS }
   const watcher = new RemoteApp(swarm, route)
@@ -290,9 +357,16 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
           !(stored.desiredState !== 'running' && wasGivenUp(taskId, silent.has(assigned.nodeId)))
         )
       })
+    const up = new Set(running.map(({ assigned }) => assigned.serviceName))
+    for (const name of scaledAway.keys())
+      if (
+        !undo.has(name) &&
+        followed.some(({ assigned }) => assigned.serviceName === name && assigned.createdAt > scaledAway.get(name))
+      )
+        scaledAway.delete(name)
     seconds.set(Math.round(world.now / 1000), {
       running: new Set(running.map(({ assigned }) => slotOf(assigned))),
-      up: new Set(running.map(({ assigned }) => assigned.serviceName)),
+      up: up.union(scaledAway),
       serving: new Set(
         running.flatMap(({ taskId, assigned }) =>
           store().tasks[taskId]?.desiredState === 'running' && !silent.has(assigned.nodeId) ? assigned.serviceName : [],
@@ -302,6 +376,8 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
         !watcher.isAsleep &&
         listProblems(state).length === 0 &&
         textOfRow(drawNoProblems(state)).includes('No problems'),
+      blames: watcher.reading === null ? [] : listBlames(state),
+      runningContainers: new Set(running.map(({ taskId }) => taskId)),
       runningTasks: new Set(followed.map(({ taskId }) => taskId)),
       failedTasks: new Set(
         onMachines.flatMap(one =>
@@ -324,6 +400,8 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
     }
     for (const [name, { at, run }] of undo) if (world.now >= at && run() !== false) undo.delete(name)
   }
+  /** The services that have not run since their scale to 0, and its time. */
+  const scaledAway = new Map<string, number>()
   const givenUp = new Set<string>()
   const wasGivenUp = (id: string, isSilent: boolean) => (isSilent ? givenUp.add(id) : givenUp).has(id)
 
@@ -344,6 +422,18 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
       const spec = serviceSpec(change.service, change)
       const ContainerSpec = { Image: change.image, ...(change.image === 'warm:1' && { Healthcheck: SLOW_CHECK }) }
       swarm.create({ ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec } })
+    } else if (change.kind === 'scale to 0') {
+      // Once the attempts are used up, Swarm starts no task after such a scale, and the older failure stays the cause.
+      if (change.service === 'db' && dbRestart?.MaxAttempts !== undefined) return
+      const scale = (Mode: ApiServiceSpec['Mode']) => changeSpec(change.service, spec => ({ ...spec, Mode }))
+      const run = () => scale(SERVICES.find(({ Name }) => Name === change.service)?.Mode)
+      if (scale({ Replicated: { Replicas: 0 } })) {
+        undo.set(change.service, { at: world.now + change.seconds * 1000, run })
+        scaledAway.set(change.service, world.now)
+      }
+    } else if (change.kind === 'all off') {
+      // During another fault, it would hit only some machines.
+      for (const { name } of undo.size === 0 ? machines : []) apply({ ...change, kind: 'poweroff', machine: name })
     } else if (undo.has(change.machine)) {
       // The machine has a fault already.
     } else if (change.kind === 'prune') {
@@ -402,6 +492,8 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
     observations,
     wrongClockId: clockS === 0 ? null : world.machines.node4?.membership?.nodeId,
     clockS,
+    heartbeatS,
+    nodeNames: new Map(Object.values(world.machines).map(one => [one.membership?.nodeId, one.name])),
     watcher,
     latecomer,
     now,

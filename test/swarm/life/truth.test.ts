@@ -5,9 +5,18 @@ import * as fc from 'fast-check'
 import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import { sweepRuns } from '../../helpers/sweeps.ts'
 import { compareAlerts, findFalseAlerts } from './judge-alerts.ts'
+import { compareCauses } from './judge-past.ts'
 import { compareSlots, findMissedTasks } from './judge-slots.ts'
 import { compareSummaries } from './judge-summaries.ts'
-import { briefTraces, healthyHistories, healthyUpdates, histories, play } from './play-history.ts'
+import {
+  briefTraces,
+  dropUnnoticedReboots,
+  healthyHistories,
+  healthyUpdates,
+  histories,
+  play,
+  slowRestarts,
+} from './play-history.ts'
 
 /**
  * Too rare in random histories: a service is down for many seconds before that is a problem. The crash then overwrites
@@ -89,7 +98,7 @@ const USUAL_RUNS = 20
 
 test('the slots and the summaries show what really ran, for a dashboard that watched and for one that starts afterwards', async () => {
   const counts = { watcher: {}, latecomer: {} } as Record<'watcher' | 'latecomer', Record<string, number>>
-  const summaries = { outages: 0, silences: 0 }
+  const summaries = { outages: 0, silences: 0, recoveries: 0, ranges: 0 }
   let historyCount = 0
   await fc.assert(
     fc.property(histories, async history => {
@@ -98,10 +107,13 @@ test('the slots and the summaries show what really ran, for a dashboard that wat
       const played = play(history)
       historyCount += 1
       assert.deepEqual(findMissedTasks(played), [])
+      // No slot is known while all machines are off.
+      const isCounted = history.steps.every(({ change }) => change.kind !== 'all off')
       const wrong = [
-        ...compareSlots(played, 'watcher', counts.watcher),
-        ...compareSlots(played, 'latecomer', counts.latecomer),
+        ...compareSlots(played, 'watcher', isCounted ? counts.watcher : {}),
+        ...compareSlots(played, 'latecomer', isCounted ? counts.latecomer : {}),
         ...compareAlerts(played, summaries),
+        ...compareCauses(played),
         ...(await compareSummaries(played, summaries)),
       ]
       assert.ok(wrong.length === 0, wrong.join('\n'))
@@ -114,6 +126,7 @@ test('the slots and the summaries show what really ran, for a dashboard that wat
   }
   if (!HAS_USUAL_CASES) return
   assert.ok(summaries.outages >= 5, 'the histories have outages')
+  assert.ok(summaries.recoveries >= 5 && summaries.ranges >= 5, 'the reports have exact recoveries and ranges')
   assert.ok(summaries.silences >= 3, 'the histories have long times without data')
   for (const { waiting = 0, lost = 0, failed = 0, unknown = 0 } of Object.values(counts))
     assert.ok(waiting > 0 && lost > 0 && failed > 0 && unknown > 0, 'the histories have all kinds of trouble')
@@ -136,11 +149,12 @@ test('the slots have every task that was listed for two intervals, with a low hi
     fc.property(histories, briefTraces, async (history, traces) => {
       await setImmediate()
       const crash = { change: { kind: 'crash', service: 'web' }, pauseS: 10 } as const
-      const played = play({ ...history, steps: [crash, ...history.steps] }, traces)
+      const played = play(dropUnnoticedReboots({ ...history, steps: [crash, ...history.steps] }, traces), traces)
       assert.deepEqual(findMissedTasks(played), [])
       const wrong = [
         ...compareSlots(played, 'watcher', {}),
         ...compareAlerts(played, {}),
+        ...compareCauses(played),
         ...(await compareSummaries(played, {})),
       ]
       assert.ok(wrong.length === 0, wrong.join('\n'))
@@ -167,5 +181,15 @@ test('new services, slow starts, scales, drains and exits with 0 raise an alert 
       assert.deepEqual(findFalseAlerts(play(history)), [])
     }),
     { ...seeded(sweepRuns(12)), endOnFailure: true },
+  )
+})
+
+test('a slow start after a scale to 0 is not blamed on an older crash', async () => {
+  await fc.assert(
+    fc.property(slowRestarts, async history => {
+      await setImmediate()
+      assert.deepEqual(compareCauses(play(history)), [])
+    }),
+    { ...seeded(sweepRuns(2)), endOnFailure: true },
   )
 })

@@ -12,16 +12,11 @@ import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { AppEvent } from '../../state/event.ts'
 import { hostUrl, isOtherSwarm } from '../../state/hosts.ts'
 import { nameJoinedNodes } from '../../state/journal.ts'
+import { observeTask } from '../../state/node-absences.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 import { updateStatusTimes } from '../../state/status-times.ts'
-import {
-  addGap,
-  ONLY_REMEMBERED_TASKS,
-  type TaskHistory,
-  updateTaskHistory,
-  withObservedHistory,
-} from '../../state/task-history.ts'
+import { addGap, ONLY_REMEMBERED_TASKS, type TaskHistory, updateTaskHistory } from '../../state/task-history.ts'
 import { addReadingToTrends } from '../../state/trends.ts'
 import { withoutEarlyReading } from '../connection/early-reading.ts'
 import { findHostsIfManagersChanged } from '../connection/find-hosts.ts'
@@ -54,8 +49,7 @@ export function onReadingReceived(
   }
   const previous = state.swarm.reading?.cluster ?? null
   const taskHistory = extendHistory(state, reading)
-  const events =
-    previous === null ? [] : findSwarmEvents(previous, cluster, task => withObservedHistory(taskHistory, task))
+  const events = previous === null ? [] : findSwarmEvents(previous, cluster, task => observeTask(taskHistory, task))
   const hasNewNames = taskHistory.nodeNames !== state.swarm.taskHistory.nodeNames
   const journal = hasNewNames ? nameJoinedNodes(state.swarm.journal, taskHistory.nodeNames) : state.swarm.journal
   const updated: State = withSwarm(addChangesToJournal(withSwarm(state, { journal }), reading, events), {

@@ -7,7 +7,6 @@ import { formatLoss } from '../../../swarm/cluster/slots/task-end.ts'
 import { readPreviousVersion } from '../../../swarm/cluster/updates/task-version.ts'
 import { hasFailed, hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { findLossTime, type ObservedTask } from '../../../swarm/life/task-life.ts'
-import { MISSED_HEARTBEATS_MS } from '../../../swarm/life/task-times.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import { wasRolledBack } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, formatTaskName, type NameLookup, type Task } from '../../../swarm/snapshot/task.ts'
@@ -157,7 +156,7 @@ function listDeaths(services: readonly SlotList[], history: TaskHistory): readon
   const dead = [...history.nodeAbsences].flatMap(([id, [first]]) => {
     if (first?.firstMessage === undefined || first.since === 0) return []
     const node = { id, name: history.nodeNames.get(id) ?? id }
-    return { node, since: first.since, message: first.firstMessage }
+    return { node, since: first.since, noticeMs: first.noticeMs, message: first.firstMessage }
   })
   if (dead.length === 0) return []
   const lost = services.flatMap(entry =>
@@ -166,12 +165,12 @@ function listDeaths(services: readonly SlotList[], history: TaskHistory): readon
       .flatMap(observed => (observed.nodeLostAt === null ? [] : { observed, service: entry.service })),
   )
   const lostByNode = Map.groupBy(lost, ({ observed }) => observed.task.nodeId)
-  return dead.map(({ node, since, message }) => {
+  return dead.map(({ node, since, noticeMs, message }) => {
     const lossTimes = (lostByNode.get(node.id) ?? [])
       .filter(({ observed }) => observed.nodeLostAt === since)
       .flatMap(({ observed, service }) => findLossTime(observed, service) ?? [])
     const mayBeEarlier = lossTimes.length === 0
-    const at = mayBeEarlier ? since - MISSED_HEARTBEATS_MS : Math.min(...lossTimes)
+    const at = mayBeEarlier ? since - noticeMs : Math.min(...lossTimes)
     return { kind: 'earlier', at, node, message, mayBeEarlier }
   })
 }

@@ -3,7 +3,7 @@ import { memoizeLast } from '../../../basics/memoize.ts'
 import { joinSentences } from '../../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
-import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
+import { hasCrashed, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/slots/down-reason.ts'
 import { findFailureSeries, mayLackFailures, selectLatestCause } from '../../../swarm/cluster/slots/failure-series.ts'
 import { findRestartRule } from '../../../swarm/cluster/slots/shortage.ts'
@@ -185,7 +185,8 @@ const findTroubleStart = memoizeLast((problem: BrokenObject, entry: ClusterServi
 
 function measureTrouble(slot: Slot, observed: readonly ObservedTask[], { service, kind }: ClusterService): Trouble {
   const reason = slot.downReason ?? findReplacementBlocker(slot)
-  const mayBeFailing = reason === null || reason.kind === 'failing' || reason.kind === 'ended'
+  const endsWithCrash = reason?.kind === 'ended' && slot.tasks[0] !== undefined && hasCrashed(slot.tasks[0], kind)
+  const mayBeFailing = reason === null || reason.kind === 'failing' || endsWithCrash
   const episode = mayBeFailing ? measureEpisode(observed, service, kind) : null
   if (episode !== null) return episode
   // The scheduler dates a pending task again whenever its reason changes.

@@ -5,7 +5,7 @@ import type { ClusterService, NodeIndex } from '../../../swarm/cluster/cluster.t
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
 import { isInCrashLoop } from '../../../swarm/cluster/slots/crash-loops.ts'
-import { findReplacementBlocker } from '../../../swarm/cluster/slots/down-reason.ts'
+import { findReplacementBlocker, formatLastState } from '../../../swarm/cluster/slots/down-reason.ts'
 import { explainTaskState } from '../../../swarm/cluster/slots/explain-state.ts'
 import { createFailureKey, type EndedTaskGroup, groupFailures } from '../../../swarm/cluster/slots/failures.ts'
 import { explainLoss, formatShortageCause } from '../../../swarm/cluster/slots/shortage.ts'
@@ -14,7 +14,7 @@ import { createWantedFilter } from '../../../swarm/cluster/updates/task-version.
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/updates/update-progress.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { hasFailedOrWasLost, hasFailedToStart, isEvicted, UNHEALTHY_ERROR } from '../../../swarm/life/outcome.ts'
-import { isTerminal } from '../../../swarm/rules/task-states.ts'
+import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type DatedChange, listServiceChanges } from './changes.ts'
 import { withContainerEnd } from './failed-container.ts'
@@ -117,6 +117,7 @@ function isFailingNow({ service, slot, cluster }: SlotContext, { state }: EndedT
 /** `failures`: `null` if they are over. */
 function nameState({ service, slot, cluster }: SlotContext, task: Task, failures: EndedTaskGroup | null): string {
   const isHeldUp = !isTerminal(task.state)
+  if (isHeldUp && !isLive(task.desired)) return formatLastState(task.state).toLowerCase()
   const isLoop = failures !== null && isInCrashLoop(service, slot, cluster)
   const cannot = isHeldUp || failures !== null ? "can't" : 'could not'
   if (task.error !== '' && explainError(task, cluster).step === 'pull')
@@ -160,7 +161,7 @@ function findCause(context: SlotContext, task: Task): Pick<Reasons, 'cause' | 'g
   if (known.cause !== '') return known
   if (describeTaskEnd(task, service.service).isProbablyUnhealthy)
     return { cause: '', guess: capitaliseFirstLetter(PROBABLY_UNHEALTHY), brief: PROBABLY_UNHEALTHY }
-  if (isTerminal(task.state) || hasExhaustedNetwork(context)) return NO_CAUSE
+  if (isTerminal(task.state) || !isLive(task.desired) || hasExhaustedNetwork(context)) return NO_CAUSE
   const { causes } = explainTaskState(task, { service: service.service, node: formatNodeName(task.nodeId, cluster) })
   return { ...NO_CAUSE, guess: causes && `Usually ${causes}` }
 }

@@ -8,6 +8,7 @@ import { SLOW_STARTUP_MS } from '../../../swarm/cluster/slots/down-reason.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/cluster/slots/jobs.ts'
 import { isSameVersion } from '../../../swarm/cluster/updates/task-version.ts'
 import { MAX_STOP_WAIT_MS } from '../../../swarm/life/task-times.ts'
+import { findFirstReportTimeoutMs } from '../../../swarm/rules/heartbeat.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
 import { readSwarmSettings } from '../../../swarm/snapshot/swarm-settings.ts'
@@ -59,12 +60,9 @@ function explainNextSteps(
   }
 }
 
-/**
- * A new leader waits for six heartbeats of each node. `''` if their period is unknown, or if that time has passed.
- * Source: moby/swarmkit manager/dispatcher/nodes.go (AddUnknown)
- */
+/** How long a new leader waits for a node. `''` if the heartbeat period is unknown, or if that time has passed. */
 function formatGracePeriod(since: number, { cluster, now }: SlotContext): string {
-  const graceMs = 6 * (readSwarmSettings(cluster.snapshot.apiCluster)?.heartbeatMs ?? 0)
+  const graceMs = findFirstReportTimeoutMs(readSwarmSettings(cluster.snapshot.apiCluster)?.heartbeatMs ?? 0)
   return graceMs === 0 || now - since > graceMs ? '' : `, usually within ${formatShortDuration(graceMs)}`
 }
 

@@ -55,7 +55,9 @@ export const isOnItsWay = (reason: DownReason): boolean =>
 
 /** The task whose end keeps the slot down or the update paused, or the last task that has ended in a crash loop. */
 export function findEndedTask({ service: entry, slot, tasks, cluster }: SlotContext): Task | null {
-  if (hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: SLOT_PROOF.screen, entry, cluster }))
+  // A task that was lost with its node stays Running.
+  if (hasCondition(slot, ['ended'])) return slot.tasks[0] ?? null
+  if (hasCondition(slot, ['unproven', 'failing'], { proof: SLOT_PROOF.screen, entry, cluster }))
     return tasks.find(({ task }) => isTerminal(task.state))?.task ?? null
   // With start-first, the old task keeps the slot running.
   const failed = slot.isRunning ? findNewestFailureIfPaused(entry) : null

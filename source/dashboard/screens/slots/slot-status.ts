@@ -13,6 +13,7 @@ import {
   findCurrentDownReason,
   findFailingReason,
   findReplacementBlocker,
+  formatLastState,
 } from '../../../swarm/cluster/slots/down-reason.ts'
 import { formatMinimum } from '../../../swarm/cluster/slots/failure-series.ts'
 import { findActivity } from '../../../swarm/cluster/slots/find-activity.ts'
@@ -144,7 +145,7 @@ function formatShortReason(reason: DownReason, now: number, width: number): stri
       if (reason.times === 1) return 'Failed once'
       return formatFailures(formatMinimum(reason.times, reason.isMinimum), now - reason.since, width)
     case 'ended':
-      return reason.state === 'complete' ? 'Exited' : capitalise(reason.state)
+      return reason.state === 'complete' ? 'Exited' : formatLastState(reason.state)
     case 'no-task':
       return 'No task'
     default:

@@ -20,9 +20,10 @@ import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { FOOTER_MARGINS } from '../../components/panel.tsx'
 import { swarmNow } from '../../state/clock.ts'
 import { findKnownUntil } from '../../state/last-known.ts'
+import { observeTask } from '../../state/node-absences.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
+import { slotKeyOf } from '../../state/task-history.ts'
 import { explainSlot } from '../slot/explanation.ts'
 import { findFocusedContext, isErrorExplained } from '../slot/shown-slot.ts'
 import { describeTaskTrend, explainMissingMemory } from '../usage/task-usage.ts'
@@ -98,7 +99,7 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
   const slot = service?.slots.find(other => other.key === slotKey)
   const why = slot?.downReason ?? null
   const now = swarmNow(state)
-  const absence = explainAbsence(withObservedHistory(state.swarm.taskHistory, task), cluster, now)
+  const absence = explainAbsence(observeTask(state.swarm.taskHistory, task), cluster, now)
   if (absence !== null) {
     const text = `${name}: ${absence}. Its last known state: ${capitalise(task.state)} ${formatAge(task.stateAt, now)}`
     return [{ text, look: isLive(task.desired) ? DANGER : PLAIN }]

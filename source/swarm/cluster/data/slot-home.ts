@@ -7,6 +7,7 @@ import { hasEndedByItself, isEvicted } from '../../life/outcome.ts'
 import {
   findEnding,
   findStart,
+  isTooLateForSuccessor,
   mayHaveOutlastedSuccessor,
   type TaskInSlot,
   toTaskInSlot,
@@ -151,9 +152,9 @@ function mayLackSuccessor(inSlot: TaskInSlot, { service, desired }: ClusterServi
   const { task, slot, index } = inSlot
   const next = slot[index + 1]
   if (next === undefined) return desired === 0
-  // Swarm changes a task when it creates its successor, and again when the task has stopped.
+  if (isTooLateForSuccessor(task, next)) return true
+  // Swarm changes a task again when it has stopped.
   const delayMs = task.updatedAt - next.createdAt
-  if (delayMs < -SLACK_MS) return task.desired !== 'running'
   const usualMs = hasEndedByItself(task) ? MAX_RESTART_MS : task.template.stopGraceMs + MAX_REPORT_DELAY_MS
   if (delayMs < usualMs || task.nodeId === next.nodeId) return false
   return service.updatedAt > next.createdAt - SLACK_MS || mayHaveOutlastedSuccessor(inSlot, task.updatedAt)

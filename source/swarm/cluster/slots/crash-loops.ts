@@ -8,7 +8,7 @@ import type { Task } from '../../snapshot/task.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster.ts'
 import { findNotableSlots } from '../notable.ts'
 import { hasCrashed, hasEndedUnexpectedly, type ServiceKind } from '../service-kind.ts'
-import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from './failure-series.ts'
+import { findFailureSeries, hasDeletedSuccessor, MAX_SERIES_BREAK_MS, selectLatestCause } from './failure-series.ts'
 import { findProofMs, JUST_FAILED_MS, LOOP_CRASHES, LOOP_WINDOW_MS, PROVING_RUN, RECENT_CRASH_MS } from './stability.ts'
 
 /** The latest failure comes first. */
@@ -46,6 +46,7 @@ export const isRecentCrash = (task: Task, kind: ServiceKind, now: number): boole
   hasCrashed(task, kind) && now - task.stateAt < RECENT_CRASH_MS
 
 type Rules = {
+  readonly service: Service
   readonly isBefore: IsBefore
   /** Enough for a crash loop. */
   readonly minFailures: number
@@ -84,6 +85,7 @@ const findRecentlyFailing = (all: readonly FailingSlot[], rules: Rules): readonl
   all.map(failing => keepRecentFailures(failing, rules)).filter(failing => failing !== null)
 
 const createRules = ({ service }: ClusterService, historyLimit: number, isBefore: IsBefore): Rules => ({
+  service,
   isBefore,
   minFailures: countLoopFailures(service, historyLimit),
 })
@@ -119,9 +121,13 @@ function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rul
 }
 
 /** A slot can run between two failures. Its loop is over when the task has clearly outlived the last ones. */
-function isLooping({ slot, failures }: FailingSlot, { isBefore, minFailures }: Rules): boolean {
+function isLooping({ slot, failures }: FailingSlot, { isBefore, minFailures, service }: Rules): boolean {
   if (failures.length < minFailures) return false
-  if (!slot.isRunning) return slot.downReason?.kind === 'failing'
+  // A scale to 0 and back repairs nothing.
+  if (!slot.isRunning)
+    return (
+      slot.downReason?.kind === 'failing' || (slot.tasks[1] === failures[0] && hasDeletedSuccessor(slot.tasks, service))
+    )
   const last = failures.slice(0, 2)
   if (last.every(task => hasFailedToStart(task))) return false
   return isBefore(failures[0].stateAt + findProofMs(last, PROVING_RUN.crashLoop))

@@ -1,13 +1,20 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { capitalise } from '../../../basics/text.ts'
-import { isTerminal, isUnassigned } from '../../rules/task-states.ts'
+import { findStopBegin } from '../../life/task-times.ts'
+import { isTerminal, isUnassigned, type TaskState } from '../../rules/task-states.ts'
 import type { Node } from '../../snapshot/node.ts'
 import type { Service } from '../../snapshot/service.ts'
 import type { Task } from '../../snapshot/task.ts'
 import type { ClusterNode, ClusterService, DownReason, NodeIndex, Slot, SlotOwner, StartupState } from '../cluster.ts'
 import { fitsWithout } from '../placement/scheduler-view.ts'
-import { findFailureSeries, formatMinimum, mayLackFailures, selectLatestCause } from './failure-series.ts'
+import {
+  findFailureSeries,
+  formatMinimum,
+  hasDeletedSuccessor,
+  mayLackFailures,
+  selectLatestCause,
+} from './failure-series.ts'
 import { findActivity } from './find-activity.ts'
 import { describeTaskEnd, formatFailureReason, shortenPullError, type TaskEnd } from './task-end.ts'
 
@@ -139,7 +146,12 @@ export const hasTaskStuckOnError = ({ slots }: ClusterService): boolean =>
 export function findFailingReason(tasks: readonly Task[], owner: SlotOwner): DownReason | null {
   const series = findFailureSeries(tasks, owner)
   const [latest] = series
-  if (latest === undefined || tasks.indexOf(latest) > 1) return null
+  if (
+    latest === undefined ||
+    tasks.indexOf(latest) > 1 ||
+    (latest === tasks[1] && hasDeletedSuccessor(tasks, owner.service))
+  )
+    return null
   const sameCause = selectLatestCause(series, 'whole history')
   return {
     kind: 'failing',
@@ -175,13 +187,16 @@ function findStartupReason(liveTask: Task): DownReason {
   }
 }
 
-/** The reason for a slot whose last task has ended and is not replaced. */
+/**
+ * The reason for a slot whose last task is not replaced. A task on a lost node stays Running, and the exit code of a task
+ * that Swarm has stopped is no cause.
+ */
 export const createEndedReason = (task: Task, service: Service | null): Extract<DownReason, { kind: 'ended' }> => ({
   kind: 'ended',
   state: task.state,
-  ...describeTaskEnd(task, service),
+  ...(task.state === 'shutdown' ? { error: '', exitCode: null } : describeTaskEnd(task, service)),
   nodeId: task.nodeId,
-  since: task.stateAt,
+  since: isTerminal(task.state) ? task.stateAt : findStopBegin(task),
 })
 
 /**
@@ -209,13 +224,16 @@ export function explainDownReason(reason: DownReason, nodeName: (id: string) => 
         ? `Failed once${formatFailure(reason)} (on ${nodeName(reason.nodeId)})`
         : `Failed ${formatMinimum(reason.times, reason.isMinimum)} times${formatTimeSince(reason, now, 'in ')}${formatFailure(reason)} (last on ${nodeName(reason.nodeId)})`
     case 'ended':
-      return `${capitalise(reason.state)}, not restarted${formatFailure(reason)} (${[formatTimeSince(reason, now, '', ' ago').trim(), `on ${nodeName(reason.nodeId)}`].filter(Boolean).join(' ')})`
+      return `${formatLastState(reason.state)}, not restarted${formatFailure(reason)} (${[formatTimeSince(reason, now, '', ' ago').trim(), `on ${nodeName(reason.nodeId)}`].filter(Boolean).join(' ')})`
     case 'no-task':
       return 'No task has been created yet'
     default:
       return assertNever(reason)
   }
 }
+
+/** A task that has not ended was lost with its node, or is still stopping. */
+export const formatLastState = (state: TaskState): string => (isTerminal(state) ? capitalise(state) : 'Given up')
 
 /**
  * Formats what follows the name of a startup state. The first states need an explanation of what the task waits for.

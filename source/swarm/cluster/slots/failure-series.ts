@@ -1,6 +1,8 @@
 import { memoize, memoizeText, shareText } from '../../../basics/memoize.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
+import { SLACK_MS } from '../../life/node-times.ts'
 import { hasFailed, mayHaveBeenStopped, mayHaveEndedWithEngine } from '../../life/outcome.ts'
+import { isTooLateForSuccessor } from '../../life/task-times.ts'
 import { isTerminal, type TaskState } from '../../rules/task-states.ts'
 import type { Service } from '../../snapshot/service.ts'
 import type { Loss, Task } from '../../snapshot/task.ts'
@@ -104,6 +106,15 @@ export function findFailureSeries(tasks: readonly Task[], { service, kind }: Slo
     if ((hasCrashed(task, kind) || mayHaveStayedUnhealthy(task, current)) && isAlike) series.push(task)
   }
   return series
+}
+
+/**
+ * Whether a scale to 0 has deleted a task between the first two of a slot, so that the second does not explain the first.
+ * The change of the service confirms that. A global service can also get its next task late, as on a paused node.
+ */
+export function hasDeletedSuccessor([next, task]: readonly Task[], { mode, updatedAt }: Service): boolean {
+  if (next === undefined || task === undefined || mode.kind !== 'replicated') return false
+  return isTooLateForSuccessor(task, next) && updatedAt > next.createdAt - SLACK_MS
 }
 
 /**

@@ -3,7 +3,7 @@ import { formatOnNodes } from '../../../basics/name-lists.ts'
 import { compareNaturally } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import { hasFailedOrWasLost } from '../../life/outcome.ts'
-import { measureSeenRuntime } from '../../life/task-life.ts'
+import { measureSeenRuntime, type Period } from '../../life/task-life.ts'
 import type { TaskState } from '../../rules/task-states.ts'
 import type { Service } from '../../snapshot/service.ts'
 import { formatNodeName, type Loss, type NameLookup, type Task } from '../../snapshot/task.ts'
@@ -28,8 +28,9 @@ export type EndedTaskGroup = {
   readonly images: readonly string[]
   readonly firstAt: number
   readonly lastAt: number
-  /** The usual time between the latest failures; `null` for fewer than three. */
+  /** The usual time between the latest failures of one slot; `null` for fewer than two such times. */
   readonly typicalIntervalMs: number | null
+  readonly hasSeveralSlots: boolean
   /** The usual runtime of the latest tasks; `null` if no start was observed. */
   readonly typicalRuntimeMs: number | null
 }
@@ -46,7 +47,9 @@ export function groupFailures(
 ): readonly EndedTaskGroup[] {
   return groupByCause(slots.flat().filter(isFailure), toFailureFacts, 'whole history').map(group => {
     const isMinimum = slots.some(tasks => mayLackFailures(group, tasks, service))
-    return describeGroup(createFailureKey(group[0]), group, names, isMinimum)
+    const described = describeGroup(createFailureKey(group[0]), group, names, isMinimum)
+    // An engine dates its dead tasks when it returns, however long it was off.
+    return described.lostWith === 'engine' ? { ...described, typicalRuntimeMs: null } : described
   })
 }
 
@@ -60,8 +63,13 @@ export function describeGroup(
   isMinimum = false,
 ): EndedTaskGroup {
   const newestFirst = members.toSorted((a, b) => b.stateAt - a.stateAt)
-  const times = newestFirst.map(task => task.stateAt)
-  const intervals = times.slice(1).map((at, index) => (times[index] ?? at) - at)
+  const slots = [
+    ...Map.groupBy(newestFirst, ({ serviceId, slot, nodeId }) => `${serviceId} ${slot || nodeId}`).values(),
+  ]
+  const intervals = slots
+    .flatMap(listIntervals)
+    .sort((a, b) => b.to - a.to)
+    .map(({ from, to }) => to - from)
   const [latest] = newestFirst
   if (latest === undefined) throw new Error('A group of failures is never empty')
   const nodes = new Set(members.flatMap(task => (task.nodeId === '' ? [] : [formatNodeName(task.nodeId, names)])))
@@ -75,12 +83,16 @@ export function describeGroup(
     isMinimum,
     nodes: [...nodes].toSorted(compareNaturally),
     images: [...new Set(newestFirst.map(task => task.image))],
-    firstAt: times.at(-1) ?? latest.stateAt,
+    firstAt: (newestFirst.at(-1) ?? latest).stateAt,
     lastAt: latest.stateAt,
     typicalIntervalMs: intervals.length < 2 ? null : findUsualValue(intervals),
+    hasSeveralSlots: slots.length > 1,
     typicalRuntimeMs: findUsualValue(newestFirst.flatMap(task => measureSeenRuntime(task) ?? [])),
   }
 }
+
+const listIntervals = (newestFirst: readonly Task[]): readonly Period[] =>
+  newestFirst.slice(1).map(({ stateAt }, index) => ({ from: stateAt, to: newestFirst[index]?.stateAt ?? stateAt }))
 
 /** The median of the latest three values, or the smaller of two. An old crash must not hide the pace of a present loop. */
 function findUsualValue(newestFirst: readonly number[]): number | null {
@@ -103,13 +115,13 @@ export function formatFrequency(count: number, isMinimum: boolean, spanMs: numbe
 
 /**
  * The interval between failures and the runtime before them: `about every 12 s, after running for 2 s`. `''` if both
- * are unknown. Tasks that fail at the same time, as when a machine stops, have no interval.
+ * are unknown.
  */
-export function formatFailureTiming({ typicalIntervalMs, typicalRuntimeMs }: EndedTaskGroup): string {
+export function formatFailureTiming({ typicalIntervalMs, hasSeveralSlots, typicalRuntimeMs }: EndedTaskGroup): string {
   const every =
     typicalIntervalMs === null || typicalIntervalMs < SECOND_MS
       ? ''
-      : `about every ${formatShortDuration(typicalIntervalMs)}`
+      : `about every ${formatShortDuration(typicalIntervalMs)}${hasSeveralSlots ? ' per slot' : ''}`
   const ran =
     typicalRuntimeMs === null
       ? ''

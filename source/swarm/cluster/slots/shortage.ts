@@ -3,6 +3,7 @@ import { assertNever } from '../../../basics/assert-never.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import { capitalise } from '../../../basics/text.ts'
 import { MAX_REPORT_DELAY_MS } from '../../life/node-times.ts'
+import { hasEndedByItself } from '../../life/outcome.ts'
 import { MAX_STOP_WAIT_MS } from '../../life/task-times.ts'
 import { isTerminal } from '../../rules/task-states.ts'
 import { isJob, type Service } from '../../snapshot/service.ts'
@@ -12,6 +13,7 @@ import { findPendingCause } from '../placement/pending-tasks.ts'
 import {
   findCurrentDownReason,
   findReplacementBlocker,
+  formatLastState,
   formatStartupError,
   formatStartupState,
   isStuckOnError,
@@ -112,11 +114,20 @@ const joinCauses = (...causes: readonly string[]): string => [...new Set(causes)
 export function explainLoss(slot: Slot, cluster: NodeIndex): string {
   const [task, old] = slot.tasks
   const condition = judgeSlot(slot)
-  if (task && condition === 'ended' && !isTerminal(task.state)) return explainEndByNode(task, cluster)
+  if (task && condition === 'ended') return explainLastEnd(task, cluster)
   if (!task || !old?.nodeId || condition !== 'starting') return ''
   // A task on a lost node stays Running. Its last update is the moment when Swarm gave it up.
   const lostAt = isTerminal(old.state) ? old.stateAt : old.updatedAt
   return task.createdAt - lostAt < MAX_REPORT_DELAY_MS ? explainEndByNode(old, cluster) : ''
+}
+
+/** The node of a task that Swarm has stopped may be usable again, or down for another reason. */
+function explainLastEnd(task: Task, cluster: NodeIndex): string {
+  if (!isTerminal(task.state)) return explainEndByNode(task, cluster)
+  if (task.state !== 'shutdown' || task.isRestarted) return ''
+  const name = formatNodeName(task.nodeId, cluster)
+  const isDrained = cluster.nodeById.get(task.nodeId)?.node.availability === 'drain'
+  return isDrained ? `${name} is drained` : `Swarm has stopped its task on ${name}`
 }
 
 /** What has happened to the node of a lost task: `w1 is down`. `''` if nothing has. */
@@ -156,8 +167,9 @@ function formatCause(
       return formatFailure(reason)
     case 'ended': {
       const cause = joinCauses(formatFailure(reason), findRestartRule(reason.state, service))
-      if (!isSlow) return cause
-      return `${name} is not restarted${isJob(service) ? ' for now' : ''}: ${cause || capitalise(reason.state)}`
+      // Swarm replaces a task that it stops at once, or never.
+      if (!isSlow && hasEndedByItself(reason)) return cause
+      return `${name} is not restarted${isJob(service) ? ' for now' : ''}: ${cause || formatLastState(reason.state)}`
     }
     case 'no-task':
       return ''

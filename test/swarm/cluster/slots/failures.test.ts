@@ -45,6 +45,7 @@ test('equal errors form one group with their count, nodes, times, interval and r
       images: ['api:1'],
       firstAt: NOW - 2 * MINUTE_MS,
       lastAt: NOW,
+      hasSeveralSlots: false,
       typicalIntervalMs: 40 * SECOND_MS,
       typicalRuntimeMs: 2 * SECOND_MS,
     },

@@ -95,7 +95,7 @@ export class DerivedStateBuilder {
     })
     const nodes = haveNodesChanged || this.#mayAwaitNode ? swarm.nodes() : null
     this.#mayAwaitNode = nodes?.some(node => isAwaitingFirstReport(node, takenAt)) ?? false
-    const taskHistory = nodes === null ? history : addNodeAbsences(history, nodes, takenAt, this.#ownCollections)
+    const taskHistory = nodes === null ? history : addNodeAbsences(history, nodes, after.snapshot, this.#ownCollections)
     const { nodeNames } = taskHistory
     const clockOffsetMs = after.isSimulated ? 0 : estimateClockOffset(receivedAt, roundTripMs, takenAt)
     this.#compared = { changed: tasks.changed, serviceById: after.serviceById, clockOffsetMs }

@@ -5,7 +5,8 @@ import { mayHaveEndedWithEngine } from '../../../../swarm/life/outcome.ts'
 import type { Service } from '../../../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../../../swarm/snapshot/task.ts'
 import type { TaskDifference } from '../../../../swarm/snapshot/task-difference.ts'
-import { recallTask, type TaskHistory, withObservedHistory } from '../../../state/task-history.ts'
+import { observeTask } from '../../../state/node-absences.ts'
+import { recallTask, type TaskHistory } from '../../../state/task-history.ts'
 
 /** The reading that journal entries belong to. `clockOffsetMs`: the journal's clock minus the swarm's. */
 export type ComparedReading = {
@@ -47,9 +48,7 @@ function findLosses(
       const service = serviceById.get(task.serviceId)?.service
       if (service === undefined) return []
       const [dated = task] = dateSlot([task], { service, tasksOfService: [], tasksByNode: new Map() })
-      return [
-        [`${formatTaskName(task, names)} ${task.error}`, dateFailure(withObservedHistory(history, dated), service)],
-      ]
+      return [[`${formatTaskName(task, names)} ${task.error}`, dateFailure(observeTask(history, dated), service)]]
     }),
   )
 }

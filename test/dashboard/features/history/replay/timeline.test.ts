@@ -6,8 +6,9 @@ import {
   type TimelineLimits,
 } from '../../../../../source/dashboard/features/history/replay/timeline.ts'
 import { describeEntry } from '../../../../../source/dashboard/state/journal-text.ts'
+import { observeTask } from '../../../../../source/dashboard/state/node-absences.ts'
 import type { PastMoment, SeekTarget } from '../../../../../source/dashboard/state/observations.ts'
-import { recallTask, withObservedHistory } from '../../../../../source/dashboard/state/task-history.ts'
+import { recallTask } from '../../../../../source/dashboard/state/task-history.ts'
 import type { RecordedEntry, RecordedLine } from '../../../../../source/recording/line.ts'
 import type { ApiReading } from '../../../../../source/swarm/api/info.ts'
 import { readSnapshot } from '../../../../../source/swarm/snapshot/snapshot.ts'
@@ -150,7 +151,7 @@ describe('a moment', () => {
     const lostAt = (at: number) => {
       const { reading, taskHistory } = timeline.momentAt(at)
       const [task] = reading === null ? [] : readSnapshot(reading.api).tasks
-      return task === undefined ? undefined : withObservedHistory(taskHistory, recallTask(taskHistory, task)).nodeLostAt
+      return task === undefined ? undefined : observeTask(taskHistory, recallTask(taskHistory, task)).nodeLostAt
     }
     assert.deepEqual([NOW, NOW + MINUTE_MS, NOW + 2 * MINUTE_MS].map(lostAt), [null, NOW, NOW])
   })
