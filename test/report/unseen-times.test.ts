@@ -105,7 +105,7 @@ describe('while the recorder is off', () => {
   })
 })
 
-describe('a node that is off from 12:01:00 to 12:03:00', () => {
+describe('a node that is off for a while', () => {
   function loseNode(seen: Onlookers, seconds = 120): Promise<string> {
     seen.swarm.strike('node2', 'poweroff')
     seen.pass(seconds).swarm.strike('node2', 'start')

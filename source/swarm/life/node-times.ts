@@ -134,7 +134,10 @@ export function isCompletionTimeUnknown(task: Task, node: Node | undefined): boo
   return mayHaveRestartedAt(stateAt, node)
 }
 
-/** An engine registers its node when it starts, so an older node rules that out. `node`: `undefined` if it was removed. */
+/**
+ * Whether the engine may have started at this time. An engine registers its node when it starts, which changes the node.
+ * `node`: `undefined` if it was removed.
+ */
 export const mayHaveRestartedAt = (at: number, node: Node | undefined): boolean =>
   node === undefined || node.updatedAt >= at - SHORT_LIFE_MS
 

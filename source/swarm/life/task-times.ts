@@ -124,7 +124,10 @@ export function mayHaveOutlastedSuccessor(inSlot: TaskInSlot, reportedAt: number
   return limit >= 0 && slot.length >= limit && (index === 0 || slot.some(({ createdAt }) => createdAt > reportedAt))
 }
 
-/** Swarm changes a task when it creates its successor. Only the managers' times count, because a node's clock can be wrong. */
+/**
+ * Whether `later` was created too late to be the successor of the task. Swarm changes a task when it creates its successor.
+ * Only the managers' times count, because a node's clock can be wrong.
+ */
 export const isTooLateForSuccessor = (task: Task, later: Task): boolean =>
   task.desired !== 'running' && later.createdAt - task.updatedAt > SLACK_MS
 

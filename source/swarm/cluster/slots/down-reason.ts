@@ -232,7 +232,7 @@ export function explainDownReason(reason: DownReason, nodeName: (id: string) => 
   }
 }
 
-/** A task that has not ended was lost with its node, or is still stopping. */
+/** Names the state of a slot's last task. Unless it has ended, it was lost with its node or is still stopping. */
 export const formatLastState = (state: TaskState): string => (isTerminal(state) ? capitalise(state) : 'Given up')
 
 /**

@@ -167,7 +167,7 @@ function formatCause(
       return formatFailure(reason)
     case 'ended': {
       const cause = joinCauses(formatFailure(reason), findRestartRule(reason.state, service))
-      // Swarm replaces a task that it stops at once, or never.
+      // Swarm creates a successor in the same step in which it stops a task, so only a crash may still get one.
       if (!isSlow && hasEndedByItself(reason)) return cause
       return `${name} is not restarted${isJob(service) ? ' for now' : ''}: ${cause || formatLastState(reason.state)}`
     }
