@@ -1,4 +1,5 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../api/service.ts'
 import type { ApiTaskSpec } from '../../api/task.ts'
 import { dateDeletedTasks } from '../../life/date-tasks.ts'
@@ -94,8 +95,11 @@ const findHiddenUpdate = memoize((service: Service): number => {
   const previous = readPreviousVersion(service)
   const looksEqual =
     previous.template.version === template.version && previous.template.placement === template.placement
-  return looksEqual && !haveSameTasks(previous, service) ? (update.startedAt ?? 0) : 0
+  return looksEqual && !haveSameTasks(previous, service) ? (update.startedAt ?? 0) - ADDED_TASKS_MS : 0
 })
+
+/** If a change also adds replicas, Swarm creates their tasks just before it begins the update. */
+const ADDED_TASKS_MS = SECOND_MS
 
 /** The service with its previous spec. */
 export const readPreviousVersion = memoize(
