@@ -6,6 +6,7 @@ export const EXIT_FAILED = 1
 export const EXIT_NO_READING = 3
 
 export const STATUS_EXIT_CODES = { healthy: EXIT_OK, degraded: 1, critical: 2 } as const
+export const WAIT_EXIT_CODES = { ready: EXIT_OK, failed: 1, 'timed-out': 2 } as const
 export const PLAN_EXIT_CODES = { unchanged: EXIT_OK, harmful: 1, changes: 2, failed: 4 } as const
 export const WHAT_IF_EXIT_CODES = { survives: EXIT_OK, degraded: EXIT_OK, harmful: 1 } as const
 export const NETWORK_EXIT_CODES = { fine: EXIT_OK, fault: 1, 'not-tested': EXIT_NO_READING } as const

@@ -14,7 +14,9 @@ import type { Start } from './loader/bundle.ts'
 import type { ParsedCommand } from './parser/parsed-command.ts'
 import { openSource, reportSource, type SourceContext } from './reading/open-source.ts'
 
-type SwarmCommand = ParsedCommand & { kind: 'export' | 'plan' | 'what-if' | 'check-network' | 'watch' | 'status' }
+type SwarmCommand = ParsedCommand & {
+  kind: 'export' | 'plan' | 'what-if' | 'check-network' | 'watch' | 'status' | 'wait'
+}
 
 type ConfiguredCommand = SwarmCommand | (ParsedCommand & { kind: 'report' | 'print-config' | 'dashboard' })
 
@@ -67,6 +69,8 @@ async function runSwarmCommand(
   switch (command.kind) {
     case 'status':
       return (await import('./commands/status/run-status.ts')).runStatus(command, context)
+    case 'wait':
+      return (await import('./commands/wait/run-wait.ts')).runWait(command, context)
     case 'export':
       return (await import('./commands/export/run-export.ts')).exportMoment(command, context)
     case 'plan':

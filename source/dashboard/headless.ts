@@ -12,7 +12,7 @@ import { andThen, type Logic, type Step, stay } from './state/effect.ts'
 import type { AppEvent } from './state/event.ts'
 import type { State } from './state/state.ts'
 
-/** The part of the dashboard that reads a swarm, for `status`, `watch`, `plan` and `export`. It loads no screen. */
+/** The part of the dashboard that reads a swarm, for `status`, `watch`, `wait`, `plan` and `export`. It loads no screen. */
 export const HEADLESS_LOGIC: Logic = {
   update: (state, event) => dispatch(setClock({ ...state, newJournalEntries: [] }, event.now), event),
   nextDueAt: state => Math.min(connectionDueAt(state), fetchDueAt(state)),

@@ -31,6 +31,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     // Each of these takes seconds, or is a folder with many such files.
     'cli/commands/plan/format-plan',
     'cli/commands/render',
+    'cli/commands/wait',
     'cli/commands/watch/lost-node',
     'cli/commands/watch/patience',
     'cli/commands/watch/second-cause',

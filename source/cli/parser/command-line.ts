@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { assertNever } from '../../basics/assert-never.ts'
 import { suggestWord } from '../../basics/text.ts'
-import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { SimulationOptions, SourceOptions } from '../../connections/find-source.ts'
 import type { GivenOptions, RecordOptions } from '../../dashboard/options.ts'
 import { MAX_ELECTION_MS } from '../../dashboard/state/lost-quorum.ts'
@@ -74,6 +74,8 @@ function parseArguments(arguments_: readonly string[], environment: NodeJS.Proce
       return readExport(flags, operands)
     case 'plan':
       return readPlan(flags, planned, environment)
+    case 'wait':
+      return readWaitCommand(flags, operands, environment)
     case 'what-if':
       return readWhatIf(flags, operands, environment)
     case 'check-network':
@@ -115,6 +117,19 @@ function readPlan(flags: Flags, words: readonly string[], environment: NodeJS.Pr
     hasWhatIf: flags.whatIf === true,
     waitMs: readWait(flags),
     options: readOptions(flags, environment),
+  }
+}
+
+function readWaitCommand(flags: Flags, names: readonly string[], environment: NodeJS.ProcessEnv): ParsedCommand {
+  if (names.includes(''))
+    throw new UsageError('One name after wait is empty: name a stack or a service, or leave it out')
+  return {
+    kind: 'wait',
+    names,
+    forMs: readDuration('--for', flags.for, { defaultMs: null, minMs: 0, maxMs: DAY_MS }),
+    timeoutMs: readDuration('--timeout', flags.timeout, { defaultMs: 10 * MINUTE_MS, minMs: SECOND_MS, maxMs: DAY_MS }),
+    // A long interval from the configuration would delay the pipeline.
+    options: { ...readOptions(flags, environment), intervalMs: SECOND_MS },
   }
 }
 

@@ -8,6 +8,7 @@ import {
   NETWORK_EXIT_CODES,
   PLAN_EXIT_CODES,
   STATUS_EXIT_CODES,
+  WAIT_EXIT_CODES,
   WHAT_IF_EXIT_CODES,
 } from '../../basics/exit-codes.ts'
 import { MACHINE_ACTIONS } from '../../swarm/api/simulation.ts'
@@ -68,7 +69,7 @@ export const MANUAL_PAGES = {
   recording: 'record, replay and report; make a GIF',
   plan: 'preview a deploy, detect drift',
   'what-if': 'see what the loss of a node or a zone would do',
-  scripts: 'status, its exit codes, and alerts',
+  scripts: 'status, checks of a deploy, and alerts',
   simulator: 'scenarios, and the docker CLI on a simulated swarm',
   security: 'read-only access, masking, secrets',
   reference: 'names, JSON fields, file formats and limits',
@@ -104,6 +105,28 @@ export const COMMANDS = {
     summary: 'report problems, for example by mail',
     operands: [],
     example: "swarmtop watch --on-trouble 'mail -s swarm ops@example.com'",
+    page: 'scripts',
+  },
+  wait: {
+    forms: [
+      {
+        usage: 'NAME... [--timeout TIME] [--for TIME]',
+        help: 'wait until these stacks and services run as their specs say; use it after a deploy',
+      },
+    ],
+    summary: 'wait until a deploy has worked or failed',
+    operands: [
+      { suggestions: { words: [] }, valueHint: 'a stack or a service: swarmtop wait NAME', isRepeatable: true },
+    ],
+    exitCodes: {
+      codes: [
+        [WAIT_EXIT_CODES.ready, 'all services are ready'],
+        [WAIT_EXIT_CODES.failed, "the deploy can't succeed by itself, as after a rollback"],
+        [WAIT_EXIT_CODES['timed-out'], 'the timeout has passed'],
+        [EXIT_NO_READING, 'no data, or a name matches no stack and no service'],
+      ],
+    },
+    example: 'docker stack deploy --detach -c stack.yml shop && swarmtop wait shop',
     page: 'scripts',
   },
   plan: {

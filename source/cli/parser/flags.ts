@@ -31,6 +31,7 @@ export type FlagRow = {
 export type FlagCommand = 'dashboard' | CommandName
 
 const LIVE = ['dashboard', 'status', 'watch'] as const
+const CONNECTING = [...LIVE, 'wait', 'plan', 'what-if', 'check-network', 'export'] as const
 const ON_SCREEN = ['dashboard', 'replay'] as const
 
 export const FLAGS = {
@@ -39,7 +40,7 @@ export const FLAGS = {
     value: 'URL',
     suggestions: 'engine',
     isRepeatable: true,
-    commands: [...LIVE, 'plan', 'what-if', 'check-network', 'export'],
+    commands: CONNECTING,
     valueHint: 'a URL, as in --host unix:///var/run/docker.sock',
     canBeEmpty: true,
     help: 'engine of a manager: unix://, tcp:// or ssh://; repeat it for more managers: if one fails, the next is used',
@@ -49,21 +50,21 @@ export const FLAGS = {
     letter: 'c',
     value: 'NAME',
     suggestions: 'context',
-    commands: [...LIVE, 'plan', 'what-if', 'check-network', 'export'],
+    commands: CONNECTING,
     valueHint: 'a name, as in --context production: docker context ls shows yours',
     help: 'docker context',
   },
   simulate: {
     value: '[SCENARIO]',
     suggestions: 'scenario',
-    commands: [...LIVE, 'plan', 'what-if', 'check-network', 'export'],
+    commands: CONNECTING,
     help: 'scenario of the simulator: a name, a YAML file or a recording',
     summary: 'scenario of the simulator, such as tutorial',
   },
   readOnly: {
     commands: [...ON_SCREEN, 'check-network'],
     // `machine` and `simulate` would still allow changes.
-    ignoredBy: ['status', 'watch', 'plan', 'what-if', 'report', 'export', 'render'],
+    ignoredBy: ['status', 'watch', 'wait', 'plan', 'what-if', 'report', 'export', 'render'],
     help: 'refuse every change',
   },
   interval: {
@@ -166,10 +167,17 @@ export const FLAGS = {
     summary: 'shell command to run for problems',
   },
   for: {
-    value: 'SECONDS',
-    commands: ['watch'],
+    value: 'TIME',
+    commands: ['watch', 'wait'],
     example: 'swarmtop watch --for 5m',
-    help: 'how long a problem has to last, 0 to 24h (default 30)',
+    help: "0 to 24h. In watch: how long a problem has to last (default 30s). In wait: how long tasks have to run (default 10s, or the service's monitor time if that is longer)",
+    summary: 'how long a problem has to last, or tasks have to run',
+  },
+  timeout: {
+    value: 'TIME',
+    commands: ['wait'],
+    example: 'swarmtop wait NAME --timeout 5m',
+    help: 'stop waiting after this time, 1s to 24h (default 10m)',
   },
   retry: {
     value: 'TIME',
@@ -259,14 +267,14 @@ export const FLAGS = {
   },
   seed: {
     value: 'N',
-    commands: [...LIVE, 'plan', 'what-if', 'check-network', 'export', 'simulate'],
+    commands: [...CONNECTING, 'simulate'],
     needs: 'a simulation',
     example: 'swarmtop --simulate --seed 7',
     help: 'random seed of the simulator (default 1)',
   },
   speed: {
     value: 'X',
-    commands: [...LIVE, 'plan', 'what-if', 'check-network', 'export', 'simulate', 'render'],
+    commands: [...CONNECTING, 'simulate', 'render'],
     needs: 'a simulation, or with render CAST',
     example: 'swarmtop --simulate --speed 10',
     help: 'speed of a simulation (--simulate) or of a cast, 0.01 to 1000 (default 1)',

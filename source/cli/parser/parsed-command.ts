@@ -24,6 +24,14 @@ export type ParsedCommand =
       readonly heartbeat: string | null
       readonly options: GivenOptions
     }
+  /** `names`: of stacks and services. `forMs`: how long tasks must have run; null: by the settings of each service. */
+  | {
+      readonly kind: 'wait'
+      readonly names: readonly string[]
+      readonly forMs: number | null
+      readonly timeoutMs: number
+      readonly options: GivenOptions
+    }
   | { readonly kind: 'print-config'; readonly options: GivenOptions }
   /** The simulator alone. `directory`: for its sockets, as given. */
   | { readonly kind: 'simulate'; readonly options: SimulationOptions; readonly directory: string }

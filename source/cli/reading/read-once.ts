@@ -1,12 +1,10 @@
 import type { Source } from '../../connections/find-source.ts'
 import { connect, type EngineConnection } from '../../dashboard/entry-points/connect.ts'
 import type { Options } from '../../dashboard/options.ts'
-import { explainFailure } from '../../dashboard/state/explain-failure.ts'
-import { findReadingSource } from '../../dashboard/state/hosts.ts'
 import type { Reading } from '../../dashboard/state/observations.ts'
 import type { State } from '../../dashboard/state/state.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
-import { explainMissingReading, waitForVerdict } from './wait-for-verdict.ts'
+import { explainFailedReading, waitForVerdict } from './wait-for-verdict.ts'
 
 /** `reading`: the answers of the engine. `shown`: the same, as the state has it. */
 export type FirstReading = { readonly state: State; readonly reading: ApiReading; readonly shown: Reading }
@@ -36,14 +34,8 @@ export function startReading(
     connection.program.stop()
     const shown = state.swarm.reading
     return shown === null || reading === null
-      ? { ok: false, text: explainNoReading(state) }
+      ? { ok: false, text: explainFailedReading(state) }
       : { ok: true, state, reading, shown }
   }
   return { connection, read }
-}
-
-function explainNoReading(state: State): string {
-  const { link } = state.swarm.polling
-  if (link.kind === 'failed') return explainFailure(state, link.problem)
-  return `${findReadingSource(state).name}: ${explainMissingReading(link)}`
 }

@@ -2,6 +2,7 @@ import { type Clock, SYSTEM_CLOCK, sleep, withTimeout } from '../../basics/clock
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { EngineConnection } from '../../dashboard/entry-points/connect.ts'
 import { withPolling, withSwarm } from '../../dashboard/state/change-state.ts'
+import { explainFailure } from '../../dashboard/state/explain-failure.ts'
 import { findReadingSource, haveAllHostsFailed } from '../../dashboard/state/hosts.ts'
 import {
   judgeLeaderlessPhase,
@@ -121,6 +122,13 @@ function formatWait(reason: WaitReason, name: string, waitMs: number): string {
   if (reason === 'majority') return 'The leader reaches too few managers; waiting for them or for an election'
   const hint = waitMs < MAX_ELECTION_MS ? '' : ' (--wait SECONDS to wait less)'
   return `The swarm has no leader; waiting up to ${waitMs / SECOND_MS} s for an election${hint}`
+}
+
+/** The reason why a command ends without data. */
+export function explainFailedReading(state: State): string {
+  const { link } = state.swarm.polling
+  if (link.kind === 'failed') return explainFailure(state, link.problem)
+  return `${findReadingSource(state).name}: ${explainMissingReading(link)}`
 }
 
 /** Explains a connection that has neither a reading nor a failure. */

@@ -11,7 +11,7 @@ import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { isLive } from '../../swarm/rules/task-states.ts'
 import { isRollbackState } from '../../swarm/rules/update-states.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
-import { type Service, stackOf } from '../../swarm/snapshot/service.ts'
+import { type Service, stackOf, wasRolledBackBySwarm } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { followJob, isReadingFinal, mayPauseBeHarmless } from '../progress/follow-update.ts'
@@ -114,9 +114,7 @@ function findStoppedUpdate(entry: ClusterService, before: Cluster, after: Cluste
   const { service } = entry
   const { state } = service.update ?? {}
   if (state === undefined || service.version === findOld(service, before)?.version) return null
-  // Swarm's own rollback drops the previous spec. A requested one keeps it.
-  const isRolledBack = isRollbackState(state) && service.specs.previous == null
-  return isRolledBack || (state.endsWith('paused') && !mayPauseBeHarmless(entry, after))
+  return wasRolledBackBySwarm(service) || (state.endsWith('paused') && !mayPauseBeHarmless(entry, after))
     ? { kind: 'update-stopped', service: service.name, stop: findUpdateStop(entry, after) }
     : null
 }

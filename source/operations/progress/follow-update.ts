@@ -154,8 +154,11 @@ function hasCompletedRun(
   return last?.state === 'complete' && isNew(last) && (idleReason !== null || !isOld(last))
 }
 
-/** Source: moby/swarmkit manager/orchestrator/global/global.go, where updates leave out nodes that are paused. */
-function isSkipped(
+/**
+ * Whether an update leaves the old task of a global service on its node, because that node is paused.
+ * Source: moby/swarmkit manager/orchestrator/global/global.go
+ */
+export function isSkipped(
   { liveTask }: Slot,
   { mode }: Service,
   { nodeById }: Cluster,

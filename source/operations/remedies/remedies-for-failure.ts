@@ -180,7 +180,7 @@ function toProposal(fix: Fix, { nodeId }: Task, service: Service, cluster: Clust
 const formatReplacement = (service: Service, { serviceById }: Cluster): string =>
   !isJob(service) && (serviceById.get(service.id)?.running ?? 0) > 0 ? '; this replaces all tasks' : ''
 
-function offerLogs(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
+export function offerLogs(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
   if (task.state === 'rejected' || !hasEndedByItself(task) || hasFailedToStart(task) || discardsLog(task)) return []
   return [
     viewRemedy('look', 'logs', 'Read its logs', formatServiceCommand(['logs', '--tail', '50'], service.id, cluster)),

@@ -197,4 +197,7 @@ export const stackOf = ({ labels }: Pick<Service, 'labels'>): string => readStac
 /** Whether the last change of a service is a rollback. It may still run. */
 export const wasRolledBack = ({ update }: Service): boolean => isRollbackState(update?.state)
 
+/** Whether Swarm has rolled a failed update back, or has begun to. That drops the previous spec; a requested rollback keeps it. */
+export const wasRolledBackBySwarm = (service: Service): boolean => wasRolledBack(service) && !service.hasPreviousSpec
+
 export const hasClusterMounts = ({ mounts }: Service): boolean => mounts.some(({ type }) => type === 'cluster')

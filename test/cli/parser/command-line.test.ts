@@ -60,6 +60,16 @@ describe('a command line', () => {
     assert.deepEqual(['status', 'status --wait 0', 'export -o a --wait 2.5'].map(waitMs), [90_000, 0, 2500])
   })
 
+  test('sets the names and times of wait, and refuses an empty name, as from an unset variable', () => {
+    const wait = (line: string) => {
+      const { names, forMs, timeoutMs } = read(line)
+      return [names, forMs, timeoutMs]
+    }
+    assert.deepEqual(wait('wait shop'), [['shop'], null, 600_000])
+    assert.deepEqual(wait('wait shop --for 0 2027 --timeout 1m30s'), [['shop', '2027'], 0, 90_000])
+    assert.match(readCommandLine(['wait', 'shop', ''], {}).text, /^One name after wait is empty/)
+  })
+
   test('sets the command of watch, and the minimum duration of a problem', () => {
     const watch = (line: string) => {
       const command = read(line)
@@ -214,7 +224,7 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['help lost-leader', 'There is no command "lost-leader": did you mean swarmtop --simulate lost-leader?'],
     [
       'ps',
-      'There is no command "ps": use status, watch, plan, what-if, check-network, replay, report, export, render, simulate, machine, completion, manual, help, version, or no command for the dashboard',
+      'There is no command "ps": use status, watch, wait, plan, what-if, check-network, replay, report, export, render, simulate, machine, completion, manual, help, version, or no command for the dashboard',
     ],
     ['lost-leader', 'There is no command "lost-leader": did you mean swarmtop --simulate lost-leader?'],
     ['night.jsonl', 'There is no command "night.jsonl": did you mean swarmtop replay night.jsonl?'],
@@ -226,7 +236,11 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['status --wait soon', '--wait must be a duration from 0s to 90s, like 30s or 1m30s, not "soon"'],
     ['export a -o b --wait 5', "--wait doesn't work with export FILE: see swarmtop help export"],
     ['--on-trouble page', '--on-trouble only works with watch: swarmtop watch --on-trouble COMMAND'],
-    ['status --for 5m', '--for only works with watch: swarmtop watch --for 5m'],
+    ['status --for 5m', '--for only works with watch and wait: swarmtop watch --for 5m'],
+    ['wait', 'wait needs a stack or a service: swarmtop wait NAME'],
+    ['wait shop --timeout 0', '--timeout must be a duration from 1s to 24h, like 30s or 1m30s, not "0"'],
+    ['wait shop --json', '--json only works with status, plan, what-if and check-network: swarmtop status --json'],
+    ['status --timeout 5', '--timeout only works with wait: swarmtop wait NAME --timeout 5m'],
     ['watch --on-trouble=', "--on-trouble needs a command, as in --on-trouble 'mail -s swarm ops@example.com'"],
     ['watch --retry 5m', '--retry only works with watch --on-trouble: swarmtop watch --on-trouble COMMAND --retry 1h'],
     ['watch --on-trouble page --retry', '--retry needs a duration, as in --retry 1h'],
@@ -256,7 +270,7 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['simulate a b --listen /s', 'Unexpected argument "b": see swarmtop help simulate'],
     [
       'simulate --listen /s --host unix:///a',
-      '--host only works with the dashboard, status, watch, plan, what-if, check-network and export',
+      '--host only works with the dashboard, status, watch, wait, plan, what-if, check-network and export',
     ],
     ['simulate --listen /s --read-only', '--read-only only works with the dashboard, replay and check-network'],
     ['simulate --listen /s --speed 5000', '--speed must be 0.01 to 1000 times real time, not "5000"'],
@@ -275,7 +289,7 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['replay a b', 'Unexpected argument "b": see swarmtop help replay'],
     [
       'replay a --host unix:///a',
-      '--host only works with the dashboard, status, watch, plan, what-if, check-network and export',
+      '--host only works with the dashboard, status, watch, wait, plan, what-if, check-network and export',
     ],
     ['replay a --record b', '--record only works with the dashboard and watch: swarmtop --record FILE'],
     ['report', 'report needs a recording: swarmtop report FILE'],

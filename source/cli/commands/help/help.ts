@@ -43,11 +43,12 @@ function formatOverview(): string {
   return [
     section('Usage', formatLines(USAGE)),
     section('Commands', formatLines(Object.fromEntries(commands))),
-    section('Options of the dashboard', formatLines(Object.fromEntries(flags))),
-    'Without --host and --context, swarmtop uses the same engine as the docker CLI.',
+    section('Options of the dashboard', [...formatLines(Object.fromEntries(flags)), DEFAULT_ENGINE]),
     section('More', formatLines(MORE)),
   ].join('\n\n')
 }
+
+const DEFAULT_ENGINE = '  Without --host and --context, the engine is that of the docker CLI.'
 
 const USAGE = {
   'swarmtop [OPTIONS]': 'dashboard of your swarm; ? opens a menu',

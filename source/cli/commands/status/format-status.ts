@@ -171,7 +171,8 @@ function splitAtWarnings(steps: readonly AdviceStep[]): readonly (readonly Advic
   return paragraphs
 }
 
-function formatSteps(
+/** Indents the sentences of these steps, and their commands below them. */
+export function formatSteps(
   steps: readonly AdviceStep[],
   { columns, layOut }: Printer,
   { toPrintable }: Typesetter,

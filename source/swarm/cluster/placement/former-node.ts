@@ -12,7 +12,7 @@ import {
   listDeletedTasks,
   listKnownTasks,
 } from '../updates/task-version.ts'
-import { findAllowedNodes, findEligibleNodes } from './placement.ts'
+import { findAllowedNodes, findEligibleNodes, isDownOrDrained } from './placement.ts'
 import { findRejectingNodes } from './replacement.ts'
 
 /** A node where a service has run before its tasks were rejected on others. */
@@ -32,7 +32,7 @@ export function findFormerNode(entry: ClusterService, cluster: Cluster): FormerN
   const [failure] = rejecting.values()
   if (failure === undefined || service.mode.kind !== 'replicated') return null
   const absent = findAllowedNodes(service, cluster.nodes).filter(
-    ({ node }) => (node.state === 'down' || node.availability === 'drain') && !rejecting.has(node.id),
+    ({ node }) => isDownOrDrained(node) && !rejecting.has(node.id),
   )
   if (absent.length === 0) return null
   const failing = slots.filter(({ isRunning, tasks }) => !isRunning && tasks.some(hasFailedToStart))

@@ -87,6 +87,9 @@ export const formatUnavailability = ({ state, availability }: Node): string =>
 /** Whether the state and availability of a node allow new tasks. */
 export const canTakeTasks = (node: Node): boolean => node.state !== 'down' && node.availability === 'active'
 
+/** Whether Swarm takes the tasks away from a node. A paused node keeps them. */
+export const isDownOrDrained = (node: Node): boolean => node.state === 'down' || node.availability === 'drain'
+
 export const nodeMeetsConstraints = (node: Node, constraints: readonly Constraint[]): boolean =>
   meetsConstraints(toPlacementNode(node), constraints)
 

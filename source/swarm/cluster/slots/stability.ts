@@ -27,6 +27,8 @@ export const PLAN_PROOF_MS = MINUTE_MS
 export const STEADY_MS = {
   /** Running tasks, as in the docker CLI. */
   tasks: 5 * SECOND_MS,
+  /** The tasks that `wait` waits for. A pipeline sees no later crash, so it waits longer than the docker CLI. */
+  deploy: 10 * SECOND_MS,
   /** A node that has returned. It waits longer, because a second loss would move its tasks again. */
   node: 15 * SECOND_MS,
   /** The services of a finished sequence. Programs may fail late, and this time delays nothing. */
