@@ -17,7 +17,7 @@ test('a stack that runs is ready at once, with its jobs and cron services', asyn
 })
 
 test('a wrong name and a missing engine each get one sentence', async () => {
-  assert.deepEqual(await swarmtop(['wait', 'wbe', '--timeout', '3', '--simulate', STILL_SWARM]).run(), {
+  assert.deepEqual(await swarmtop(['wait', 'wbe', '--simulate', STILL_SWARM]).run(), {
     code: 3,
     out: '',
     error: 'swarmtop: There is no stack or service "wbe": did you mean web?\n',
